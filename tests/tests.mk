@@ -2,7 +2,7 @@
 #
 # The tests, the demo and the benchmarks; see tests/README.md.
 
-.PHONY: demo soak check check-ansible check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control bench-nodes \
+.PHONY: demo soak fuzz check check-ansible check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control bench-nodes \
 	stage lab-ready released unit-programs test-programs tidy-flags
 
 ifneq ($(SAN),)
@@ -70,7 +70,7 @@ lab-ready:
 	$(Q)tests/deps @build
 	+$(Q)tests/deps @lab $(TEST_PACKAGES) & $(again) stage; status=$$?; wait $$! && exit $$status
 
-demo: lab-ready ## start three nodes on this machine and show the main job; KEEP=1 leaves them up
+demo: lab-ready ## start three nodes on this machine and show the main job; KEEP=1 leaves them up, LOCAL=1 has no SAN
 	$(Q)tests/demo/demo
 
 check: ## run a test of every subject, and lint the changed files; LONG=1 runs all that CI runs
@@ -127,7 +127,14 @@ check-crash: ## kill, cut off and pause daemons at each row of tests/crash/matri
 check-faults: build stage ## break the product in many ways, to show that each check of the demo can fail
 	$(Q)tests/story/faults
 
-soak: ## play days of production under Pacemaker, with a failure on each; DAYS=7 SEED=1
+FUZZ_SRC := tests/fuzz/fuzz_export.c $(addprefix volio/net/,session.c stream.c wire.c) volio/config/disk_error.c base/format/remote_path.c
+fuzz: build ## run libFuzzer on what vxiod reads from other nodes; FUZZ_SECONDS=60
+	$(Q)tests/deps clang libclang-rt-dev && mkdir -p $(B)/fuzz/corpus
+	$(Q)clang $(CPPFLAGS) -g -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all -o $(B)/fuzz/export $(FUZZ_SRC) \
+		$(L)/libbase.a $(PKG_LIBS)
+	$(Q)cd $(B)/fuzz && ./export -max_total_time=$(or $(FUZZ_SECONDS),60) -max_len=16384 corpus
+
+soak: ## play days of production under Pacemaker, with a failure on each; DAYS=7 SEED=1, LOCAL=1
 	+$(Q)$(again) lab-ready TEST_PACKAGES=@integrations
 	$(Q)DAYS=$(or $(DAYS),7) SEED=$(or $(SEED),1) tests/soak/test-soak.sh
 

@@ -22,6 +22,7 @@
 #define KEY_SIZE 256
 #define NODE_PLACES 128 /* the numbers N in nodelist.node.N that are read */
 #define SECTION_DEPTH_MAX 8
+#define LINKS_MAX 8
 
 static char *text_trim(char *text)
 {
@@ -114,12 +115,25 @@ static void corosync_add_quorum(const struct json_object *keys, struct json_obje
 	}
 }
 
+static void corosync_add_links(const struct json_object *keys, struct json_object *facts)
+{
+	char key[KEY_SIZE];
+	int64_t links = 0;
+
+	for (int link = 0; link < LINKS_MAX; link++) {
+		snprintf(key, sizeof(key), "nodelist.node.0.ring%d_addr", link);
+		links += !fact_is(keys, key, "");
+	}
+	fact_set_number(facts, "links", links);
+}
+
 /* Frees the keys. */
 static void corosync_add(struct json_object *keys, struct json_object *facts)
 {
 	fact_set_flag(facts, "configured", true);
 	fact_set_text(facts, "cluster_name", "%s", fact_text(keys, "totem.cluster_name"));
 	corosync_add_nodes(keys, facts);
+	corosync_add_links(keys, facts);
 	corosync_add_timing(keys, facts);
 	corosync_add_quorum(keys, facts);
 	json_object_put(keys);

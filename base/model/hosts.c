@@ -8,6 +8,16 @@
 #include "base/model/volume.h"
 #include "base/proto.h"
 
+bool host_begins_at(const Vx__Config *config, size_t index)
+{
+	size_t first = 0;
+
+	while (strcmp(config->dm[first]->host, config->dm[index]->host) != 0) {
+		first++;
+	}
+	return first == index && config->dm[index]->host[0] != '\0';
+}
+
 static bool *disks_gone_with(const Vx__Config *config, const bool *is_missing, const char *host)
 {
 	bool *is_gone = record_alloc(config->n_dm + 1, sizeof(*is_gone));

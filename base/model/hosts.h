@@ -5,8 +5,11 @@
 
 #include "base/model/availability.h"
 
+/* Returns true if that entry of config->dm is the first disk of its host. */
+bool host_begins_at(const Vx__Config *config, size_t index);
+
 /*
- * In each function is_missing has an entry for each disk of config->dm.
+ * In each of the next functions is_missing has an entry for each disk of config->dm.
  *
  * Returns a flag for each entry of config->vol: the volume can be read now, but not without the
  * host. The caller frees the list.

@@ -55,6 +55,7 @@ fails_as_a_whole() {
 check "two empty nodes start" new_cluster 2
 check "three empty nodes start" new_cluster 3
 example three-nodes fenced-3 "a lost node is fenced, and joins again" node_is_lost n3
+example local-disks fenced-3 "a lost node is fenced, and joins again" node_is_lost n3
 example two-nodes-qdevice fenced-2 "only a node with quorum fences, and none stops" waits_for_quorum
 example two-nodes-sbd bare-2 "a lost node is fenced, and joins again" sbd_fences
 example alerts three-nodes "the agent has its recipient" alerts_are_set

@@ -26,13 +26,16 @@ config_everywhere() {
 }
 
 story_10() {
+	local disk blind=c
+	disk=$(fourth_disk)
+	[ -z "$LOCAL" ] || blind='[bc]' # The disk is not exported.
 	story_need volume
 	say "Each of these is refused with its reason, and changes nothing anywhere."
-	mistake a "vxdg -s init $GROUP d4=d4" "exist"
-	typed a "vxdisk setup d4"
-	lab disk-fail c d4
-	mistake a "vxdg -g $GROUP adddisk d4=d4" "node c.*d4"
-	lab disk-heal c d4
+	mistake a "vxdg -s init $GROUP $disk=$disk" "exist"
+	typed a "vxdisk setup $disk"
+	[ -n "$LOCAL" ] || lab disk-fail c "$disk"
+	mistake a "vxdg -g $GROUP adddisk $disk=$disk" "node $blind.*$disk"
+	[ -n "$LOCAL" ] || lab disk-heal c "$disk"
 	mistake b "vxdg -g $GROUP adddisk d9=d9" "d9"
 	mistake b "vxassist -g $GROUP make big 900g" "space"
 	mistake c "vxassist -g $GROUP make odd 12zz" "12zz"

@@ -3,12 +3,13 @@
 # shellcheck disable=SC2034
 story_3_title="A mirrored volume, made on a slave"
 story_3() {
-	local slave n
+	local slave n noisy
 	story_need group
 	slave=$(slave_nodes | head -n 1)
 	say "The command is typed on a slave; it travels to the master, every node agrees, and all have the volume at one moment."
-	say "What was on the disks before does not matter (here: noise on d2), for the mirrors are made equal."
-	typed a "dd if=/dev/urandom of=/dev/vxdisk/d2 bs=1M seek=100 count=50 oflag=direct status=none"
+	noisy=$(story_disks 2 | cut -d " " -f 2)
+	say "What was on the disks before does not matter (here: noise on $noisy), for the mirrors are made equal."
+	typed b "dd if=/dev/urandom of=/dev/vxdisk/$noisy bs=1M seek=100 count=50 oflag=direct status=none"
 	typed "$slave" "vxassist -g $GROUP make $VOLUME 200m layout=mirror nmirror=2 logtype=drl"
 	typed "$slave" "vxprint -g $GROUP -ht"
 	prove "vxprint -ht is the same on all nodes" same_config

@@ -29,6 +29,8 @@ for step_file in "$STORY_DIR"/step-*.sh; do
 	# shellcheck source=/dev/null
 	. "$step_file"
 done
+# shellcheck source=tests/story/local.sh
+[ -z "$LOCAL" ] || . "$STORY_DIR/local.sh"
 
 # story_disks COUNT: the names of so many disks. Local ones go to the nodes in turn.
 story_disks() {
@@ -42,6 +44,10 @@ story_disks() {
 			echo "d$((number + 1))"
 		fi
 	done | xargs
+}
+
+fourth_disk() {	# node a has it in either kind of lab
+	story_disks 4 | cut -d " " -f 4
 }
 
 # story_lab_options COUNT: the options of 'lab up' for so many disks.
@@ -267,6 +273,7 @@ story_need() {
 		fi
 		await 30 "the device is there on all nodes" device_there
 		await 60 "the mirrors are in sync" volume_synced
+		[ -z "$LOCAL" ] || await 90 "the volume is fully redundant" volume_is_redundant
 		;;
 	esac
 }

@@ -72,8 +72,8 @@ static void check_own_opens(struct question *question)
 
 			if (node->nodeid == question->nodeid &&
 			    group_by_name(question->configd, open->group) != NULL) {
-				say(question, "%s/%s is open on this node, by %s", open->group,
-				    open->volume, open->command);
+				say(question, "%s/%s is open on this node: pid %u (%s)", open->group,
+				    open->volume, open->pid, open->command);
 			}
 		}
 	}

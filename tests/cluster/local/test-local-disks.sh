@@ -3,6 +3,7 @@
 # test: tier=check lab=own seconds=60 cpu=20
 #
 # Three nodes without a SAN: the port, a crash and the return, a cut data link, and a rolling standby.
+# It tries V187, V188, V190, V192 and V193 on the real transport, and R30, R31, R32 and T29 under Pacemaker.
 # The mirrors are on a and b, so c is a node without disks for the volume.
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
 LOCAL=1

@@ -56,6 +56,9 @@ static const char fit_node[] =
 #define FAILOVER(path_s, io_s, mirror_s) \
 	"'/storage/disks/0':{'name':'d1','failover_s':" #path_s "}," \
 	"'/conf/io_timeout_s':" #io_s ",'/conf/mirror_timeout_s':" #mirror_s
+#define HOSTS \
+	"'/storage/hosts':[{'group':'data','name':'a'}],'/corosync/links':2," \
+	"'/pacemaker/resources/0/stop_timeout_s':3600"
 #define STOPPED \
 	"'/vxiod':{},'/vxconfigd':{},'/vxclustd':{},'/storage':{'failure':'not running'}," \
 	"'/corosync/state':'stopped','/pacemaker/state':'stopped',"
@@ -123,6 +126,18 @@ static const struct {
 	  "" },
 	{ "'/storage/disks/0':{'multipath':true,'paths':2,'paths_up':0}", "error:disks.multipath",
 	  "" },
+
+	/* exported disks */
+	{ HOSTS, "", "hosts.link" },
+	{ HOSTS ",'/corosync/links':1", "warning:hosts.link", "only link" },
+	{ HOSTS ",'/conf/data_link':'0'", "warning:hosts.link", "first link" },
+	{ HOSTS ",'/storage/hosts/0/needed_by':['v']", "warning:hosts.mirrors", "!host:a" },
+	{ HOSTS ",'/storage/hosts/0/lacks_log_of':['v']", "warning:hosts.mirrors", "addlog" },
+	{ HOSTS ",'/storage/hosts/0/has_quorum':true", "warning:hosts.copies", "disabled" },
+	{ HOSTS ",'/coverage':{'reservation_fencing':true}", "error:hosts.fencing", "power" },
+	{ HOSTS ",'/pacemaker/resources/0/stop_timeout_s':200", "warning:hosts.stop", "200 s" },
+	{ "'/storage/shipping':['data'],'/corosync/links':2,'/storage/disks/0/queues':true",
+	  "warning:hosts.ioship", "no_path_retry" },
 
 	/* quorum */
 	{ "'/corosync/cluster_name':''", "error:quorum.config", "totem.cluster_name" },

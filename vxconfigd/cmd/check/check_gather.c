@@ -120,6 +120,7 @@ static void probe_conf(const struct probe *probe, struct json_object *facts)
 		fact_add_word(facts, "warnings", conf_warning(conf, i));
 	}
 	fact_set_text(facts, "fencing", "%s", conf_get(conf, CONF_fencing));
+	fact_set_text(facts, "data_link", "%s", conf_get(conf, CONF_data_link));
 	fact_set_number(facts, "io_timeout_s", conf_get_number(conf, CONF_io_timeout_s));
 	fact_set_number(facts, "mirror_timeout_s", conf_mirror_timeout_s(conf));
 	fact_set_text(facts, "patterns", "%s", conf_get(conf, CONF_disks));
@@ -318,13 +319,14 @@ static void add_groups(const Vx__Reply *reply, struct json_object *facts)
 	}
 }
 
-static void add_unlogged(const Vx__Reply *reply, struct json_object *facts)
+static void add_volumes(const Vx__Reply *reply, struct json_object *facts)
 {
 	char cost[UNLOGGED_TEXT_SIZE];
 
 	for (size_t i = 0; i < reply->n_group; i++) {
 		const Vx__Config *config = reply->group[i]->config;
 
+		check_gather_hosts(config, facts);
 		for_each_volume (vol, config) {
 			if (volume_lacks_log(config, vol, cost)) {
 				struct json_object *volume = fact_add_item(facts, "unlogged");
@@ -373,7 +375,7 @@ static void probe_storage(const struct probe *probe, struct json_object *facts)
 	(void)probe;
 	ask_configd(VERB_vxdg_list, add_groups, facts);
 	if (fact_is(facts, "failure", "")) {
-		ask_configd(VERB_vxinfo_info, add_unlogged, facts);
+		ask_configd(VERB_vxinfo_info, add_volumes, facts);
 		ask_configd(VERB_vxdisk_path, add_paths, facts);
 	}
 }

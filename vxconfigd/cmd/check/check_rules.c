@@ -147,6 +147,7 @@ struct json_object *check_judge(const struct json_object *facts)
 		check_fencing(&check);
 		check_sbd(&check);
 		check_resources(&check);
+		check_hosts(&check);
 	}
 	check_versions(&check);
 	return check.report;

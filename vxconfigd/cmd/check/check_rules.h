@@ -58,6 +58,7 @@ bool check_is_standalone(const struct check *check);
 
 void check_node(struct check *check);
 void check_disks(struct check *check);
+void check_hosts(struct check *check);
 void check_quorum(struct check *check);
 void check_fencing(struct check *check);
 void check_sbd(struct check *check);

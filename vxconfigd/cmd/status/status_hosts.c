@@ -54,12 +54,7 @@ void status_add_hosts(struct json_object *model, const Vx__GroupInfo *info)
 	bool *is_missing = status_failed_disks(info);
 
 	for (size_t i = 0; i < config->n_dm; i++) {
-		size_t first = 0;
-
-		while (strcmp(config->dm[first]->host, config->dm[i]->host) != 0) {
-			first++;
-		}
-		if (first == i && config->dm[i]->host[0] != '\0') {
+		if (host_begins_at(config, i)) {
 			add_host(model, config, is_missing, config->dm[i]->host);
 		}
 	}

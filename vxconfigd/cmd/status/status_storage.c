@@ -2,6 +2,7 @@
 /* The groups, disks and volumes of the model. */
 #include <sys/param.h>
 
+#include "base/format/remote_path.h"
 #include "base/format/cow_size.h"
 #include "base/format/sector_ranges.h"
 #include "base/model/volume.h"
@@ -87,6 +88,9 @@ static void add_disk(struct json_object *list, const struct storage *storage, si
 	json_add_text(disk, "name", dm->name);
 	json_add_text(disk, "id", dm->diskid);
 	json_add_text(disk, "device", health->device);
+	if (dm->host[0] == '\0' && path_is_remote(health->target)) {
+		json_add_bool(disk, "shipped", true);
+	}
 	json_add_text(disk, "state", disk_state(dm, health));
 	if (health->has_other_history) {
 		json_add_text(disk, "history", "diverged");
