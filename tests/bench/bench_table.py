@@ -13,6 +13,7 @@ import time
 
 UNITS = {
     "iops": lambda v: f"{v / 1000:.1f} k/s",
+    "count": lambda v: f"{v:.0f}",
     "mb_s": lambda v: f"{v:.0f} MB/s",
     "ms": lambda v: f"{v:.0f} ms" if v >= 10 else f"{v:.2f} ms",
     "kib": lambda v: f"{v / 1024:.1f} MiB",

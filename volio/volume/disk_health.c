@@ -68,12 +68,12 @@ static void probe_done(struct worker_job *job)
 	free(probe);
 }
 
-/* A reservation conflict (V62) and a lost lease or quorum (V96) are no faults of the disk. */
+/* A reservation conflict (V62), a lost lease or quorum (V96), and a data link are no faults of the disk. */
 static bool disk_is_to_blame(const struct iodisk *disk, uint64_t now_ms)
 {
 	const struct lease_gate *gate = disk->gate;
 
-	return disk->fd >= 0 && now_ms >= disk->conflict_until_ms &&
+	return disk->fd >= 0 && disk->remote == NULL && now_ms >= disk->conflict_until_ms &&
 	       (gate == NULL || (gate->failed_ms != UINT64_MAX && now_ms < gate->quorum_until_ms));
 }
 
@@ -147,7 +147,7 @@ static void volume_compare_disks(const struct volconf *conf)
 	for (uint32_t i = 0; i < conf->disks; i++) {
 		struct iodisk_health *health = &conf->disk[i]->health;
 
-		for (uint32_t k = 0; k < conf->disks && plexes[i] != 0; k++) {
+		for (uint32_t k = 0; k < conf->disks && plexes[i] != 0 && conf->disk[i]->remote == NULL; k++) {
 			enum health_speed speed =
 				plexes[k] != 0 && (plexes[k] & plexes[i]) == 0
 					? health_compare(health->load, conf->disk[k]->health.load)

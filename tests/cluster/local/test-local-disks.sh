@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=60 cpu=20
+# test: tier=ci lab=own seconds=60 cpu=20
 #
-# Three nodes without a SAN: the port, a crash and the return, a cut data link, and a rolling standby.
-# It tries V187, V188, V190, V192 and V193 on the real transport, and R30, R31, R32 and T29 under Pacemaker.
+# Three nodes without a SAN: the port, a crash and the return, a rolling standby, a cut data link, and a disk that hangs.
+# It tries V187, V188, V190, V192 and V193 on the real transport, and R30, R31, R32, R33 and T29 under Pacemaker.
 # The mirrors are on a and b, so c is a node without disks for the volume.
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
 LOCAL=1
@@ -15,19 +15,11 @@ listeners() {
 	on "$1" ss -Hltn 'sport = 10810' | awk '{ print $4 }'
 }
 
-is_redundant() {
-	output_has ' full ' on c vxinfo -g "$GROUP" -r "$VOLUME" && volume_synced
-}
-
-copied_only_changes() {	# copied_only_changes PLEX
-	on c grep "plex=$1 is being attached" /var/log/vxha/vxconfigd.log | tail -n 1 | tee /dev/stderr | grep -q 'only the changed'
-}
-
 is_out() {
 	! is_member "$1"
 }
 
-lab_start 3 --pacemaker --local-disks 2
+lab_start 3 --pacemaker --local-disks 2 --array
 story_need cluster
 check_is "a node without exports opens no port" "" "$(listeners a)"
 check_is "node a sees only its own disks" "a1 a2" "$(on a ls /dev/vxdisk | xargs)"
@@ -56,15 +48,8 @@ wait_for 30 "... and write" writers_grow a c
 check "the status says that a must not be stopped" output_has '^data/a +1/1 +no: ' on c sh -c 'vxstatus || true'
 story_boot_all
 wait_for 150 "b returns" all_members
-wait_for 60 "the volume is redundant again" is_redundant
-check "only the changes were copied" copied_only_changes "$VOLUME-02"
-
-check "b loses its data link" lab cut-data b
-wait_for 60 "its mirror is detached" plex_is_detached "$VOLUME-02"
-wait_for 30 "a and c write" writers_grow a c
-check "b is still a member" is_member b
-check "the link returns" lab heal b
-wait_for 90 "the volume is redundant again" is_redundant
+wait_for 60 "the volume is redundant again" volume_is_redundant
+check "only the changes were copied" only_changes_were_copied c
 
 writers_stop a
 check "resyncs are slow" set_resync_delay 100 c
@@ -79,6 +64,22 @@ check "it has waited for the mirror of b" plex_state_is "$VOLUME-02" ENABLED ACT
 wait_for 30 "c still writes" writers_grow c
 check "a comes back" set_standby c a off
 wait_for 120 "all nodes are members" all_members
-wait_for 90 "the volume is redundant again" is_redundant
+wait_for 90 "the volume is redundant again" volume_is_redundant
+
+check "b loses its data link" lab cut-data b
+wait_for 60 "its mirror is detached" plex_is_detached "$VOLUME-02"
+wait_for 30 "c writes" writers_grow c
+check "b is still a member" is_member b
+check "the link returns" lab heal b
+wait_for 90 "the volume is redundant again" volume_is_redundant
+
+check "the disk of a hangs" lab disk-slow a a1 600000
+wait_for 60 "its mirror is detached" plex_is_detached "$VOLUME-01"
+epoch=$(epoch_of b)
+check "a view is made meanwhile" on c vxclustadm setmaster "$(slave_nodes | tail -n 1)"
+wait_for 60 "... and runs with all nodes" view_is ".view_open and .epoch > $epoch" 3 $NODES
+wait_for 30 "c writes" writers_grow c
+check "the disk answers again" lab disk-heal a a1
+wait_for 90 "the volume is redundant again" volume_is_redundant
 check "no acknowledged write is missing, and the mirrors are equal" data_is_intact_after_writers
 check_is "only the crashed node was fenced" 1 "$(fenced_sum)"

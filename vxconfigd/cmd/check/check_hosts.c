@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/limits.h"
 #include "base/model/hosts.h"
 #include "base/model/volume.h"
 #include "vxconfigd/cmd/check/check_gather.h"
