@@ -70,11 +70,6 @@ load_example() {	# load_example pcs|crm NAME [PARAMETER=VALUE...]: applies crm-e
 	esac
 }
 
-controller_is_idle() {	# controller_is_idle NODE
-	# shellcheck disable=SC2016 # the node expands it
-	output_has S_IDLE on "$1" sh -c 'crmadmin --status "$(crmadmin --dc_lookup --quiet)" 2>&1'
-}
-
 # These do what pcs does with Pacemaker's own tools, for a fiftieth of the CPU time. NODE is where they run.
 set_maintenance() {	# set_maintenance NODE true|false: with true, it returns when Pacemaker has cancelled the monitors
 	on "$1" crm_attribute --name maintenance-mode --update "$2" || return

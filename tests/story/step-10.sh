@@ -41,7 +41,7 @@ story_10() {
 	mistake c "vxassist -g $GROUP make odd 12zz" "12zz"
 	mistake c "vxassist -g nosuch make v 10m" "nosuch"
 	mistake a "vxassist -g $GROUP make $VOLUME 10m" "exist"
-	typed a "pcs property set maintenance-mode=true && crm_resource --wait"
+	maintenance_begin
 	typed c "vxclustadm stopnode"
 	refused c "vxassist -g $GROUP make out 10m"
 	prove "a node out of the cluster says so" grep -Eq "$ERROR_FORM.*[Cc]luster" <<<"$OUT"

@@ -9,7 +9,7 @@ story_8() {
 	node=$(slave_nodes | head -n 1)
 	other=$(others_of "$node" | head -n 1)
 	say "A clean leave waits for open volumes and says who has what open. Pacemaker is told to look away first."
-	typed a "pcs property set maintenance-mode=true && crm_resource --wait"
+	maintenance_begin
 	finished=$(resync_count "$other")
 	on "$node" rm -f /run/holder
 	on "$node" sh -c "exec 3<>$DEVICE; echo \$\$ >/run/holder; exec sleep 600 3<&3" >/dev/null 2>&1 </dev/null &

@@ -9,7 +9,7 @@ story_9() {
 	other=$(master_node)
 	writers_start
 	await 30 "all six writers have acknowledged writes" writers_acked
-	typed a "pcs property set maintenance-mode=true && crm_resource --wait"
+	maintenance_begin
 	say "vxconfigd changes the configuration; it does not carry I/O. Without it a node goes on, but nothing can be changed."
 	typed "$node" "vxdctl -k stop"
 	prove "I/O goes on everywhere, on $node too" writers_grow a b c

@@ -292,6 +292,17 @@ all_back() {
 	all_members && group_enabled && device_there
 }
 
+controller_is_idle() {	# controller_is_idle NODE
+	# shellcheck disable=SC2016 # the node expands it
+	on "$1" sh -c 'crmadmin --status "$(crmadmin --dc_lookup --quiet)" 2>&1' | tee /dev/stderr | grep S_IDLE >/dev/null
+}
+
+# crm_resource --wait would never end if a monitor had once been degraded, because Pacemaker plans to cancel that again and again.
+maintenance_begin() {
+	typed a "pcs property set maintenance-mode=true"
+	await 120 "Pacemaker has cancelled its monitors" controller_is_idle a
+}
+
 # change NODE WORDS: of the configuration, typed on NODE
 change() {
 	on "$1" timeout 20 vxvol -g "$GROUP" set comment="$2" "$VOLUME"
