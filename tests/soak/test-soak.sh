@@ -205,6 +205,9 @@ power_loss() {
 
 network_loss() {
 	lab autoboot off
+	[ "$NODES" != "a b" ] || check "$witness will win the race to fence" \
+		on a crm_resource --resource fence --set-parameter pcmk_delay_base --parameter-value "$witness:15s"
+	[ "$NODES" != "a b" ] || check "Pacemaker is idle" on a crm_resource --wait --timeout 180s
 	check "$victim loses its network" lab cut "$victim"
 	victim_is_fenced
 	lab_settle
