@@ -23,7 +23,8 @@ static bool node_serves_others(void)
 	Vx__Ipc *answer = NULL;
 	const bool serves = adm_ask_state(false, &answer) == 0 && answer->adm_state->exports &&
 			    answer->adm_state->state == VX__NODE_STATE__NODE_MEMBER &&
-			    answer->adm_state->view != NULL && answer->adm_state->view->n_member > 1;
+			    answer->adm_state->view != NULL &&
+			    answer->adm_state->view->n_member > 1;
 
 	proto_free(answer);
 	return serves;
@@ -70,7 +71,8 @@ int adm_leave_await_permit(const struct adm_options *options, uint64_t end_ms)
 				break;
 			}
 			if (strcmp(reasons, shown) != 0) {
-				printf("waits until it can take its exported disks away:%s\n", reasons);
+				printf("waits until it can take its exported disks away:%s\n",
+				       reasons);
 				fflush(stdout);
 				memcpy(shown, reasons, sizeof(shown));
 			}

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A target of libFuzzer for all that vxiod reads from another node (make fuzz). The input goes to the
- * decoders of the handshake, and as a client's requests through the real session and its stream.
- * This file replaces the ring and the I/O thread below them.
+ * A target of libFuzzer for all that vxiod reads from another node (make fuzz). The input goes to
+ * the decoders of the handshake, and as a client's requests through the real session and its
+ * stream. This file replaces the ring and the I/O thread below them.
  */
 #include <assert.h>
 #include <errno.h>

@@ -229,8 +229,10 @@ static void split_check_refusal(struct host *host)
 /* Does what an administrator would do when the group is nowhere in use. */
 static void group_bring_up(void)
 {
-	const char *kind =
-		random_chance(FOR_CHOICES, player_has(WITH_SHARED) ? 90 : 10) || player_has(WITH_LOCAL) ? "-s" : "";
+	const char *kind = random_chance(FOR_CHOICES, player_has(WITH_SHARED) ? 90 : 10) ||
+					   player_has(WITH_LOCAL)
+				   ? "-s"
+				   : "";
 	struct host *host = host_any(FOR_CHOICES);
 
 	if (host == NULL) {

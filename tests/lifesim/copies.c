@@ -319,7 +319,8 @@ static bool block_check(const struct model_volume *volume, uint32_t index, const
 		const bool is_right = bytes != NULL && model_allows_block(volume, index, bytes);
 
 		is_held |= is_right;
-		if (evaluates(MIRROR, bytes != NULL && plex_has_all_writes(vol, plex) && !local_awaits_view(bytes)) &&
+		if (evaluates(MIRROR, bytes != NULL && plex_has_all_writes(vol, plex) &&
+					      !local_awaits_view(bytes)) &&
 		    !is_right) {
 			char what[64];
 

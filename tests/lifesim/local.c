@@ -49,7 +49,8 @@ bool local_set_up(struct host *host, const struct san_disk *disk, const char *op
 {
 	host = disk->host ?: host;
 
-	if (shell_run(host, "vxdisk %ssetup %s privlen=%d", options, disk->name, DISK_PRIVATE_SECTORS) != 0) {
+	if (shell_run(host, "vxdisk %ssetup %s privlen=%d", options, disk->name,
+		      DISK_PRIVATE_SECTORS) != 0) {
 		return false;
 	}
 	is_exported[disk - san.disk] = false;
@@ -60,7 +61,8 @@ void local_export_all(void)
 {
 	for (unsigned int i = 0; i < san.disk_count; i++) {
 		if (san.disk[i].host != NULL && san.disk[i].host->up && !is_exported[i]) {
-			is_exported[i] = shell_run(san.disk[i].host, "vxdisk export %s", san.disk[i].name) == 0;
+			is_exported[i] = shell_run(san.disk[i].host, "vxdisk export %s",
+						   san.disk[i].name) == 0;
 		}
 	}
 }
@@ -72,8 +74,8 @@ void local_translate(const struct host *host, const char *line, char *out_line, 
 		for (unsigned int i = 0; i < san.disk_count; i++) {
 			const struct san_disk *disk = &san.disk[i];
 
-			if (disk->host != NULL && disk->host != host && at > line && at[-1] != '_' &&
-			    strncmp(at, disk->name, strlen(disk->name)) == 0) {
+			if (disk->host != NULL && disk->host != host && at > line &&
+			    at[-1] != '_' && strncmp(at, disk->name, strlen(disk->name)) == 0) {
 				text_append(out_line, size, "%s_", disk->host->node);
 			}
 		}
@@ -102,7 +104,8 @@ void local_on_loss(const struct host *host)
 
 static bool disk_awaits_view(unsigned int index)
 {
-	return lost_in_epoch[index] != 0 && model.config != NULL && lost_in_epoch[index] == model.config->epoch;
+	return lost_in_epoch[index] != 0 && model.config != NULL &&
+	       lost_in_epoch[index] == model.config->epoch;
 }
 
 static bool disk_is_failing(const struct san_disk *disk)
@@ -117,7 +120,8 @@ void local_on_disk_fault(void)
 
 	for (unsigned int lost = 0; lost < san.disk_count; lost++) {
 		for (unsigned int i = 0; disk_awaits_view(lost) && i < san.disk_count; i++) {
-			has_lost_both |= san.disk[i].host != san.disk[lost].host && disk_is_failing(&san.disk[i]);
+			has_lost_both |= san.disk[i].host != san.disk[lost].host &&
+					 disk_is_failing(&san.disk[i]);
 		}
 	}
 	for (size_t i = 0; has_lost_both && i < model.count; i++) {

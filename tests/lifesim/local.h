@@ -7,7 +7,8 @@
 
 /* Gives the disks to the hosts in turn. */
 void local_assign_disks(void);
-/* Types vxdisk setup with these options on the disk's host, if any. Returns false after an error. */
+/* Types vxdisk setup with these options on the disk's host, if any. Returns false after an error.
+ */
 bool local_set_up(struct host *host, const struct san_disk *disk, const char *options);
 /* Types vxdisk export for each local disk that has been set up since it was last exported. */
 void local_export_all(void);
@@ -15,7 +16,8 @@ void local_export_all(void);
 void local_translate(const struct host *host, const char *line, char *out_line, size_t size);
 /* The host's vxiod has ended. If the host is off, its disks have also lost their caches. */
 void local_on_loss(const struct host *host);
-/* V191: a write that was not flushed may be undone if one host loses its cache and another its disk. */
+/* V191: a write that was not flushed may be undone if one host loses its cache and another its
+ * disk. */
 void local_on_disk_fault(void);
 /* Returns true if the disk has lost its cache, and no view has been made since. */
 bool local_awaits_view(const uint8_t *bytes);

@@ -217,7 +217,8 @@ static const struct option longs[] = {
 	{ "sites", no_argument, NULL, 'S' },	     { "verbs", no_argument, NULL, 'v' },
 	{ "help", no_argument, NULL, 'h' },	     { "mutants", no_argument, NULL, 'M' },
 	{ "script", required_argument, NULL, 'x' },  { "shrink", no_argument, NULL, 'r' },
-	{ "counts", required_argument, NULL, 'C' }, { "local", no_argument, NULL, 'L' }, { "ioship", no_argument, NULL, 'I' }, { NULL, 0, NULL, 0 },
+	{ "counts", required_argument, NULL, 'C' },  { "local", no_argument, NULL, 'L' },
+	{ "ioship", no_argument, NULL, 'I' },	     { NULL, 0, NULL, 0 },
 };
 
 int main(int argc, char **argv)

@@ -95,7 +95,8 @@ static void socket_on_notified(void *ctx)
 	socket->is_notified = false;
 	if (socket_is_readable(socket) && receiver != NULL) {
 		socket->receiver = NULL;
-		receiver(socket->ctx, (int)socket_receive(socket->fd, socket->data, socket->length));
+		receiver(socket->ctx,
+			 (int)socket_receive(socket->fd, socket->data, socket->length));
 	} else if (socket_is_readable(socket) && socket->watcher != NULL) {
 		socket->watcher(socket->ctx, POLLIN);
 		socket_notify(socket);

@@ -24,7 +24,7 @@ struct san_disk {
 	char name[8];
 	int fd; /* of the empty file that stands for it */
 	uint8_t *bytes;
-	struct host *host; /* that has it inside (local.h); NULL: it is shared */
+	struct host *host;		     /* that has it inside (local.h); NULL: it is shared */
 	bool is_used[DISK_BYTES / VX_BLOCK]; /* The other blocks hold zeroes. */
 	struct san_path path[HOSTS_MAX];
 	bool dead; /* It never returns. */

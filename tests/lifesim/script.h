@@ -11,7 +11,8 @@
 #define SCRIPT_ERROR_SIZE 300
 
 /* The bits follow the order of the words. */
-#define FEATURE_WORDS "shared takeover sites relayout repairs moves holes-ignored handovers local ioship"
+#define FEATURE_WORDS \
+	"shared takeover sites relayout repairs moves holes-ignored handovers local ioship"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,

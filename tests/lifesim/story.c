@@ -352,9 +352,12 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	head->features |= chance(25) ? WITH_RELAYOUT : 0;
 	head->features |= chance(25) ? WITH_REPAIRS : 0;
 	head->features |= chance(28) ? WITH_MOVES : 0;
-	head->features &= (head->features & WITH_LOCAL) != 0 ? ~(uint64_t)(WITH_SITES | WITH_MOVES | WITH_REPAIRS) : UINT64_MAX;
+	head->features &= (head->features & WITH_LOCAL) != 0
+				  ? ~(uint64_t)(WITH_SITES | WITH_MOVES | WITH_REPAIRS)
+				  : UINT64_MAX;
 	story.opens_with_moves = chance(50) && (head->features & WITH_MOVES) != 0;
-	story.kinds = draw_kinds(options->kinds & ((head->features & WITH_LOCAL) != 0 ? LOCAL_FAULTS : UINT32_MAX));
+	story.kinds = draw_kinds(options->kinds &
+				 ((head->features & WITH_LOCAL) != 0 ? LOCAL_FAULTS : UINT32_MAX));
 	story.fault_percent = 3 + (unsigned int)random_below(FOR_FAULTS, 15);
 	head->features |= (story.kinds & 1u << FAULT_rival) != 0 ? WITH_TAKEOVER : 0;
 	head->hosts = 2 + below(HOSTS_MAX - 1);

@@ -47,8 +47,8 @@ static inline void disk_submit(struct ring *ring, struct ring_op *op, const stru
 	} else if (transfer.kind == TRANSFER_FLUSH) {
 		ring_flush(ring, op, fd);
 	} else {
-		const int mode =
-			transfer.kind == TRANSFER_ZERO ? FALLOC_FL_ZERO_RANGE : FALLOC_FL_PUNCH_HOLE;
+		const int mode = transfer.kind == TRANSFER_ZERO ? FALLOC_FL_ZERO_RANGE
+								: FALLOC_FL_PUNCH_HOLE;
 
 		ring_fallocate(ring, op, fd, FALLOC_FL_KEEP_SIZE | mode, transfer.offset,
 			       transfer.length);

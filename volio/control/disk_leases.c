@@ -27,7 +27,8 @@ struct lease_io {
 	struct worker_job job;
 	struct lease *lease;
 	struct iodisk *disk; /* NULL: it is not open */
-	struct iodisk *remote; /* of another node, which only the main thread can open; it replaces disk */
+	struct iodisk *
+		remote; /* of another node, which only the main thread can open; it replaces disk */
 	char *path;
 	char diskid[LEASE_ID_SIZE], udid[UDID_SIZE];
 	uint64_t offset, began_ms;
@@ -109,7 +110,8 @@ static void io_run(struct worker_job *job)
 
 	if (io->block != HOLDER_NO_WRITE) {
 		const uint64_t offset = io->offset + (uint64_t)io->block * VX_BLOCK;
-		const ssize_t written = disk_pwrite(io->disk, io->disk->fd, io->blocks, VX_BLOCK, offset);
+		const ssize_t written =
+			disk_pwrite(io->disk, io->disk->fd, io->blocks, VX_BLOCK, offset);
 
 		io->error = written == VX_BLOCK ? 0 : -EIO;
 		return;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The transfers of one I/O thread to one disk of another node. The channel outlives its connections:
- * the main thread makes those (link.h), and tells the channel what to do without one.
+ * The transfers of one I/O thread to one disk of another node. The channel outlives its
+ * connections: the main thread makes those (link.h), and tells the channel what to do without one.
  *
  *                 a connection takes it        the server replies
  *   submitted --> QUEUED --------------> SENT --------------------> done
@@ -21,10 +21,11 @@ struct channel;
 struct channel_pool;
 
 enum channel_order {
-	CHANNEL_WAIT,	 /* Without a connection, transfers wait for the next one. */
-	CHANNEL_FAIL,	 /* Without a connection, they fail unless they are in doubt. */
-	CHANNEL_ABANDON, /* The connection ends, and all present transfers fail. */
-	CHANNEL_ABANDON_IF_SILENT, /* The same, if a transfer has had no reply since the last such order. */
+	CHANNEL_WAIT,		   /* Without a connection, transfers wait for the next one. */
+	CHANNEL_FAIL,		   /* Without a connection, they fail unless they are in doubt. */
+	CHANNEL_ABANDON,	   /* The connection ends, and all present transfers fail. */
+	CHANNEL_ABANDON_IF_SILENT, /* The same, if a transfer has had no reply since the last such
+				      order. */
 };
 
 /* The connection has ended, and the main thread closes its socket. */

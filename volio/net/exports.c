@@ -7,10 +7,12 @@
 #include "base/proto.h"
 #include "volio/net/context.h"
 
-struct export {
+struct export
+{
 	struct worker_job job;
 	LIST_ENTRY(export) link;
-	struct network *network; /* NULL: the export was withdrawn while its disk was being opened */
+	struct network
+		*network; /* NULL: the export was withdrawn while its disk was being opened */
 	Vx__Export *spec;
 	struct iodisk *disk;   /* NULL: it could not be opened */
 	struct gather *gather; /* not NULL: a worker is opening the disk */
@@ -22,11 +24,13 @@ struct export {
 static struct session_layout export_layout(const Vx__Export *spec)
 {
 	if (spec->is_shared) {
-		return (struct session_layout){ .size = spec->len * VX_SECTOR, .private_end = UINT64_MAX };
+		return (struct session_layout){ .size = spec->len * VX_SECTOR,
+						.private_end = UINT64_MAX };
 	}
 	return (struct session_layout){ spec->len * VX_SECTOR, spec->pub_offset * VX_SECTOR,
 					spec->heartbeat_offset * VX_SECTOR,
-					(spec->heartbeat_offset + spec->heartbeat_len) * VX_SECTOR };
+					(spec->heartbeat_offset + spec->heartbeat_len) *
+						VX_SECTOR };
 }
 
 struct iodisk *exports_find(const struct network *network, const char *diskid,

@@ -56,8 +56,8 @@ static void handshake_on_timeout(void *ctx)
 void handshake_await(struct handshake *handshake, void *data, size_t length,
 		     void (*done)(void *ctx, int error))
 {
-	const int error = loop_fd_add(handshake->loop, handshake->fd, POLLIN,
-				      handshake_on_readable, handshake);
+	const int error = loop_fd_add(handshake->loop, handshake->fd, POLLIN, handshake_on_readable,
+				      handshake);
 
 	handshake->data = data;
 	handshake->missing = length;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Keeps one channel connected while the host of its disk is in the cluster, and decides what becomes
- * of the channel's transfers while it is not (V189).
+ * Keeps one channel connected while the host of its disk is in the cluster, and decides what
+ * becomes of the channel's transfers while it is not (V189).
  *
  *             the host appears                a handshake succeeds
  *   ABSENT ---------------------> CONNECTING <-------------------> UP
@@ -204,13 +204,13 @@ static void link_on_ended(void *ctx, int error, bool has_doubts)
 		link->lost_ms = clock_ms() - (was_silent ? VX_LINK_SILENT_MS : 0);
 	}
 	link->retry_ms = 0;
-	loop_timer_set(link->network->env.loop, &link->timer, error == -EPROTO ? VX_LINK_RETRY_MS : 0,
-		       link_connect, link);
+	loop_timer_set(link->network->env.loop, &link->timer,
+		       error == -EPROTO ? VX_LINK_RETRY_MS : 0, link_connect, link);
 }
 
 void link_set_host(struct link *link, const Vx__Peer *host)
 {
-	const bool is_exported = peer_export(host, link->diskid) != NULL;
+	const bool is_exported = host != NULL && peer_export(host, link->diskid) != NULL;
 
 	if (link->state != LINK_ABSENT && (host == NULL || host->serial != link->host_serial)) {
 		link->state = LINK_ABSENT;
@@ -219,9 +219,9 @@ void link_set_host(struct link *link, const Vx__Peer *host)
 		channel_order(link->channel, CHANNEL_FAIL);
 		link_abandon(link); /* R31 */
 	}
-	if (is_exported && (link->state == LINK_ABSENT ||
-			    (link->state == LINK_DOWN && !link->timer.armed &&
-			     link->handshake.fd < 0))) {
+	if (is_exported &&
+	    (link->state == LINK_ABSENT ||
+	     (link->state == LINK_DOWN && !link->timer.armed && link->handshake.fd < 0))) {
 		link->state = LINK_CONNECTING;
 		link->nodeid = host->nodeid;
 		link->host_serial = host->serial;

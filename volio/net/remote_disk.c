@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The disks that other nodes export, each with a link for every I/O thread. A disk stays in the list
- * when its host leaves, because volumes and workers may still refer to it.
+ * The disks that other nodes export, each with a link for every I/O thread. A disk stays in the
+ * list when its host leaves, because volumes and workers may still refer to it.
  */
 #include <errno.h>
 #include <semaphore.h>
@@ -18,7 +18,7 @@ struct remote_disk {
 	struct network *network;
 	struct remote_path name;
 	uint64_t host_serial; /* 0: its host is not in the ring */
-	struct iodisk disk; /* for the sessions of vxconfigd */
+	struct iodisk disk;   /* for the sessions of vxconfigd */
 	struct link *link[VX_LANES_MAX];
 };
 
@@ -140,7 +140,8 @@ void remote_disks_update(struct network *network)
 
 		for (size_t k = 0; peer->exports != NULL && k < peer->exports->n_disk; k++) {
 			if (export_is_for_self(network->peers, peer, peer->exports->disk[k])) {
-				(void)remote_get(network, peer->name, peer->exports->disk[k]->diskid);
+				(void)remote_get(network, peer->name,
+						 peer->exports->disk[k]->diskid);
 			}
 		}
 	}
@@ -163,8 +164,9 @@ struct iodisk *remote_disks_find(const struct network *network, const char *path
 				 const Vx__Export **out_export)
 {
 	struct remote_path name;
-	struct remote_disk *remote =
-		remote_path_parse(path, &name) ? remote_find(network, name.node, name.diskid) : NULL;
+	struct remote_disk *remote = remote_path_parse(path, &name)
+					     ? remote_find(network, name.node, name.diskid)
+					     : NULL;
 
 	*out_export = remote != NULL ? peer_export(remote_host(remote), name.diskid) : NULL;
 	return *out_export != NULL ? &remote->disk : NULL;

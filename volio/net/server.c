@@ -50,10 +50,12 @@ struct cut_request {
 	Vx__ChannelCut reply;
 };
 
+/* NOLINTBEGIN(bugprone-macro-parentheses): the loop declares client. */
 #define for_each_client(client, network) \
 	for (struct client *client = TAILQ_FIRST(&(network)->clients), *client##_next = NULL; \
 	     (client) != NULL && (client##_next = TAILQ_NEXT(client, link), true); \
 	     (client) = client##_next)
+/* NOLINTEND(bugprone-macro-parentheses) */
 
 /* ---- sessions ---- */
 
@@ -90,12 +92,14 @@ static void server_on_drain_timer(void *ctx)
 
 		has_cut |= is_cut;
 		if (!is_cut || client->has_quarantine ||
-		    (client->disk->quarantines == 0 && clock_ms() - client->cut_ms < VX_QUARANTINE_MS)) {
+		    (client->disk->quarantines == 0 &&
+		     clock_ms() - client->cut_ms < VX_QUARANTINE_MS)) {
 			continue;
 		}
 		client->has_quarantine = true;
 		if (!LIFE_MUTANT(R33_FAIL) && client->disk->quarantines++ == 0) {
-			log_err("disk=%s does not finish the I/O of another node: the I/O of volumes "
+			log_err("disk=%s does not finish the I/O of another node: the I/O of "
+				"volumes "
 				"to it fails until it has",
 				client->disk->path);
 		}
@@ -429,8 +433,8 @@ static void server_listen(struct network *network)
 	if (network->peers == NULL) {
 		listener_close(&network->local);
 	} else if (network->local.fd < 0) {
-		snprintf(network->local.name, sizeof(network->local.name),
-			 "%s/" PATH_REMOTE_SOCKET, path_run_dir());
+		snprintf(network->local.name, sizeof(network->local.name), "%s/" PATH_REMOTE_SOCKET,
+			 path_run_dir());
 		listener_open(&network->local, socket_listen_local(network->local.name));
 	}
 }

@@ -15,7 +15,7 @@ struct session;
 /* In bytes. */
 struct session_layout {
 	uint64_t size;
-	uint64_t private_end; /* The writes below it change the configuration, ... */
+	uint64_t private_end;		   /* The writes below it change the configuration, ... */
 	uint64_t heartbeat, heartbeat_end; /* ... except these. */
 };
 

@@ -9,7 +9,7 @@
 #include "base/ipc/sockets.h"
 
 #define STREAM_OF(member, pointer) \
-	((struct stream *)((char *)(pointer)-offsetof(struct stream, member)))
+	((struct stream *)((char *)(pointer) - offsetof(struct stream, member)))
 
 static void stream_end_if_idle(struct stream *stream)
 {

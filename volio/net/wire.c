@@ -181,7 +181,8 @@ int wire_request_decode(const uint8_t *bytes, struct disk_transfer *out_transfer
 	if (command == NBD_CMD_FLUSH) {
 		transfer = (struct disk_transfer){ .kind = TRANSFER_FLUSH };
 	} else if (command == NBD_CMD_WRITE_ZEROES && !transfer.is_durable) {
-		transfer.kind = (flags & NBD_CMD_FLAG_NO_HOLE) != 0 ? TRANSFER_ZERO : TRANSFER_PUNCH;
+		transfer.kind =
+			(flags & NBD_CMD_FLAG_NO_HOLE) != 0 ? TRANSFER_ZERO : TRANSFER_PUNCH;
 	} else if (command <= NBD_CMD_WRITE && transfer.length <= REMOTE_TRANSFER_BYTES) {
 		transfer.kind = command == NBD_CMD_READ ? TRANSFER_READ : TRANSFER_WRITE;
 	} else {

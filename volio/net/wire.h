@@ -53,7 +53,8 @@ struct wire_hello {
 };
 
 enum wire_verdict {
-	WIRE_ACCEPTED, /* This one and the next also say that the channel's earlier I/O has ended. */
+	WIRE_ACCEPTED, /* This one and the next also say that the channel's earlier I/O has ended.
+			*/
 	WIRE_NO_DISK,
 	WIRE_REFUSED,
 };

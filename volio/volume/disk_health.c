@@ -45,7 +45,8 @@ static void probe_run(struct worker_job *job)
 	struct probe *probe = (struct probe *)job;
 	_Alignas(VX_BLOCK) uint8_t label[VX_BLOCK];
 
-	probe->has_answered = disk_pread(probe->disk, probe->disk->fd, label, VX_BLOCK, 0) == VX_BLOCK;
+	probe->has_answered =
+		disk_pread(probe->disk, probe->disk->fd, label, VX_BLOCK, 0) == VX_BLOCK;
 }
 
 static void probe_done(struct worker_job *job)
@@ -68,7 +69,8 @@ static void probe_done(struct worker_job *job)
 	free(probe);
 }
 
-/* A reservation conflict (V62), a lost lease or quorum (V96), and a data link are no faults of the disk. */
+/* A reservation conflict (V62), a lost lease or quorum (V96), and a data link are no faults of the
+ * disk. */
 static bool disk_is_to_blame(const struct iodisk *disk, uint64_t now_ms)
 {
 	const struct lease_gate *gate = disk->gate;
@@ -147,7 +149,8 @@ static void volume_compare_disks(const struct volconf *conf)
 	for (uint32_t i = 0; i < conf->disks; i++) {
 		struct iodisk_health *health = &conf->disk[i]->health;
 
-		for (uint32_t k = 0; k < conf->disks && plexes[i] != 0 && conf->disk[i]->remote == NULL; k++) {
+		for (uint32_t k = 0;
+		     k < conf->disks && plexes[i] != 0 && conf->disk[i]->remote == NULL; k++) {
 			enum health_speed speed =
 				plexes[k] != 0 && (plexes[k] & plexes[i]) == 0
 					? health_compare(health->load, conf->disk[k]->health.load)

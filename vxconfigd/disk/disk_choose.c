@@ -126,7 +126,8 @@ static void choose_originals(struct disk_set *set)
 	size_t count = 0;
 
 	for (size_t i = 0; i < set->count; i++) {
-		if (disk_has_label(set->disk[i]) && !set->disk[i]->is_shipped) { /* Its server has judged it. */
+		if (disk_has_label(set->disk[i]) &&
+		    !set->disk[i]->is_shipped) { /* Its server has judged it. */
 			sorted[count++] = set->disk[i];
 		}
 	}

@@ -51,7 +51,8 @@ bool disk_set_has_exports(const struct disk_set *set)
 	return set->memory != NULL && memory_exported_at(set->memory, 0) != NULL;
 }
 
-/* V194: a write that hangs may still land, and a reservation conflict means that the node is fenced. */
+/* V194: a write that hangs may still land, and a reservation conflict means that the node is
+ * fenced. */
 static bool disk_needs_shipping(struct disk *const *list, size_t count, const char *diskid)
 {
 	for (size_t i = 0; i < count; i++) {
@@ -82,7 +83,8 @@ char **disk_remote_paths(const struct disk_set *set, size_t *out_count)
 			if (export_is_for_self(set->peers, peer, export) &&
 			    (!export->is_shared ||
 			     disk_needs_shipping(set->disk, set->count, export->diskid))) {
-				remote_path_format(peer->name, export->device, export->diskid, path);
+				remote_path_format(peer->name, export->device, export->diskid,
+						   path);
 				PROTO_ADD(paths, count, proto_string(path));
 			}
 		}
@@ -95,7 +97,8 @@ static bool path_is_shipped(const struct disk_set *set, const char *path)
 {
 	struct remote_path remote;
 
-	return remote_path_parse(path, &remote) && strcmp(disk_exporter(set, remote.diskid), remote.node) != 0;
+	return remote_path_parse(path, &remote) &&
+	       strcmp(disk_exporter(set, remote.diskid), remote.node) != 0;
 }
 
 /* The way that is in use stays, so that vxiod need not load the group again. */
@@ -108,8 +111,9 @@ static bool way_is_best(const struct disk_set *set, size_t index)
 	for (size_t i = 0; i < set->found_count && !is_in_use; i++) {
 		const struct disk *other = set->found[i];
 
-		if (i != index && other != NULL && strcmp(other->label.diskid, disk->label.diskid) == 0 &&
-		    other->error == 0 && (i < index || (before != NULL && strcmp(before->path, other->path) == 0))) {
+		if (i != index && other != NULL &&
+		    strcmp(other->label.diskid, disk->label.diskid) == 0 && other->error == 0 &&
+		    (i < index || (before != NULL && strcmp(before->path, other->path) == 0))) {
 			return false;
 		}
 	}
@@ -122,7 +126,8 @@ bool disk_scan_keeps(const struct disk_set *set, size_t index)
 
 	disk->is_shipped = path_is_shipped(set, disk->path);
 	return !disk->is_shipped ||
-	       (disk->error == 0 && disk_needs_shipping(set->found, set->found_count, disk->label.diskid) &&
+	       (disk->error == 0 &&
+		disk_needs_shipping(set->found, set->found_count, disk->label.diskid) &&
 		way_is_best(set, index));
 }
 

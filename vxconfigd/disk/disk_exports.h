@@ -18,7 +18,8 @@ bool disk_set_has_exports(const struct disk_set *set);
  * not read and other nodes offer. The caller frees them and the list.
  */
 char **disk_remote_paths(const struct disk_set *set, size_t *out_count);
-/* Returns false if that result of the running scan is a way through another node that is not needed. */
+/* Returns false if that result of the running scan is a way through another node that is not
+ * needed. */
 bool disk_scan_keeps(const struct disk_set *set, size_t index);
 
 /*

@@ -78,7 +78,8 @@ static int write_durably(struct disk_io *io, uint8_t *pair, size_t first, size_t
 		const int error =
 			disk_io_write(io, HEARTBEAT_BLOCK + first, count, pair + first * VX_BLOCK);
 
-		return error == -EIO && disk_io_read(io, HEARTBEAT_BLOCK, 1, pair) == 0 ? -EROFS : error;
+		return error == -EIO && disk_io_read(io, HEARTBEAT_BLOCK, 1, pair) == 0 ? -EROFS
+											: error;
 	}
 
 	const struct iovec data = { .iov_base = pair + first * VX_BLOCK,

@@ -56,7 +56,8 @@ int disk_remote_open(const char *path, struct disk_io *io)
 		return -ENOMEM;
 	}
 
-	const int64_t bytes = nbd_connect_socket(io->remote, fd) == 0 ? nbd_get_size(io->remote) : -1;
+	const int64_t bytes =
+		nbd_connect_socket(io->remote, fd) == 0 ? nbd_get_size(io->remote) : -1;
 
 	if (bytes < 0) {
 		disk_remote_close(io);

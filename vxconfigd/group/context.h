@@ -12,8 +12,8 @@ struct group_context {
 	unsigned int disk_writes;	     /* label writes in flight */
 	int memory_error;		     /* last logged error of the state file */
 	struct group_claims claims;
-	Vx__Exports *exports;	/* that vxiod was last given; NULL: none yet */
-	bool exports_are_open;	/* it has opened them all */
+	Vx__Exports *exports;  /* that vxiod was last given; NULL: none yet */
+	bool exports_are_open; /* it has opened them all */
 	struct backups *backups;
 };
 

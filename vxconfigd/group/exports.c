@@ -78,8 +78,9 @@ static bool exports_call(struct exports_call call, bool repeats)
 
 	call.exports = disk_own_exports(call.configd->disks, before);
 	exports_offer_shared(call.configd, call.exports);
-	if (before == NULL ? call.exports->n_disk == 0 && !disk_set_is_announced(call.configd->disks)
-			   : !repeats && proto_equal(before, call.exports)) {
+	if (before == NULL
+		    ? call.exports->n_disk == 0 && !disk_set_is_announced(call.configd->disks)
+		    : !repeats && proto_equal(before, call.exports)) {
 		proto_free(call.exports);
 		return false;
 	}

@@ -142,7 +142,8 @@ static void disks_refresh(struct heal_group *heal, const struct group *group, ui
 
 /*
  * V78: a node that has left cannot report on its writes. So heartbeats count only as long as the
- * members stay the same, unless V193 applies. Returns false if they may have changed since the last tick.
+ * members stay the same, unless V193 applies. Returns false if they may have changed since the last
+ * tick.
  */
 static bool members_are_same(struct heal *all, const struct cview *cluster)
 {
@@ -195,7 +196,8 @@ static void group_tick(struct heal_group *heal, bool has_same_members)
 	if (!imported || (!is_fss && (!has_same_members || !node_leads(configd)))) {
 		heartbeats_stop(&heal->heartbeats);
 	}
-	if (is_fss && !has_same_members) { /* V193. The nodes close a view at about the same time. */
+	if (is_fss &&
+	    !has_same_members) { /* V193. The nodes close a view at about the same time. */
 		const uint64_t hold_ms =
 			VX_FSS_HOLD_MS + clust_stall_ms(configd->clust) - VX_HEARTBEAT_MS;
 

@@ -374,10 +374,11 @@ static void pass_on_reports(void *ctx, const Vx__Reply *reports)
 			}
 			continue;
 		}
-		/* V193: a node that has left cannot report, so the rule bounds what it has saved. */
-		evidence.covered_ms =
-			MAX(evidence.covered_ms,
-			    plex_volume(config, plex)->maps != 0 ? heal->held_ms : heal->members_ms);
+		/* V193: a node that has left cannot report, so the rule bounds what it has saved.
+		 */
+		evidence.covered_ms = MAX(evidence.covered_ms, plex_volume(config, plex)->maps != 0
+								       ? heal->held_ms
+								       : heal->members_ms);
 		if (!pass_prove(pass, config, plex, &evidence)) {
 			pass->failed_count = 0; /* The next pass records the rest. */
 		}

@@ -12,7 +12,8 @@ LIST_HEAD(heartbeat_list, heartbeat_disk);
 
 /* Writes a heartbeat to each accessible disk with a mirror of a started volume that has a log. */
 void heartbeats_write(struct heartbeat_list *list, const struct group *group, bool to_all_disks);
-/* V193: a slave reads the heartbeats of the disks that the master exports, and keeps all histories. */
+/* V193: a slave reads the heartbeats of the disks that the master exports, and keeps all histories.
+ */
 void heartbeats_watch(struct heartbeat_list *list, const struct group *group);
 /* Closes the disks and forgets their histories. */
 void heartbeats_stop(struct heartbeat_list *list);

@@ -18,7 +18,8 @@ struct held_error {
 	shipping_report *report;
 };
 
-/* vxiod repeats the report of a request that goes on failing, so one that is dropped is not lost. */
+/* vxiod repeats the report of a request that goes on failing, so one that is dropped is not lost.
+ */
 static void shipping_on_scanned(void *ctx)
 {
 	struct held_error *held = ctx;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * vxdisk online, offline, rm, export, unexport and clearimport: one device after the other, until one
- * is refused.
+ * vxdisk online, offline, rm, export, unexport and clearimport: one device after the other, until
+ * one is refused.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -248,7 +248,8 @@ static void device_export(struct device_job *job, const struct disk *device)
 	const char *host = disk_exporter(configd->disks, device->read_label.diskid);
 	const char *name = device_name(job), *node = server_node_name(configd);
 
-	if (path_is_remote(device->path) || (exports && host[0] != '\0' && strcmp(host, node) != 0)) {
+	if (path_is_remote(device->path) ||
+	    (exports && host[0] != '\0' && strcmp(host, node) != 0)) {
 		struct remote_path remote;
 
 		device_refuse(job, EXPORT_ELSEWHERE, name,
@@ -258,7 +259,8 @@ static void device_export(struct device_job *job, const struct disk *device)
 	} else if (device->error != 0) {
 		device_refuse(job, DISK_FAILING, name, node, "error");
 	} else if (exports && !configd->cluster.member) {
-		device_refuse(job, NOT_CLUSTER, node, "only a member of a cluster can export a disk");
+		device_refuse(job, NOT_CLUSTER, node,
+			      "only a member of a cluster can export a disk");
 	} else if (exports && !configd->cluster.has_key) {
 		device_refuse(job, EXPORT_NO_KEY, "Device", name);
 	} else if (exports && feature_check(FEATURE_EXPORTS, configd->cluster.view->protocol,

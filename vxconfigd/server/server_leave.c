@@ -27,8 +27,8 @@ struct question {
 	Vx__Reply *reply;
 };
 
-__attribute__((format(printf, 2, 3))) static void say(struct question *question,
-						      const char *format, ...)
+__attribute__((format(printf, 2, 3))) static void say(struct question *question, const char *format,
+						      ...)
 {
 	char text[VX_REASON_MAX];
 	va_list arguments;
@@ -72,8 +72,8 @@ static void check_own_opens(struct question *question)
 
 			if (node->nodeid == question->nodeid &&
 			    group_by_name(question->configd, open->group) != NULL) {
-				say(question, "%s/%s is open on this node: pid %u (%s)", open->group,
-				    open->volume, open->pid, open->command);
+				say(question, "%s/%s is open on this node: pid %u (%s)",
+				    open->group, open->volume, open->pid, open->command);
 			}
 		}
 	}
@@ -97,17 +97,19 @@ static void check_group(struct question *question, const Vx__Config *config)
 			continue;
 		}
 		if (host_is_being_relieved(config, is_missing, host, vol)) {
-			say(question, "%s/%s is being resynchronized from this node", group, vol->name);
+			say(question, "%s/%s is being resynchronized from this node", group,
+			    vol->name);
 		} else if (other_user(question, config, vol) != NULL) {
-			say(question, "%s/%s is open on node %s, and has its last up-to-date mirror here",
+			say(question,
+			    "%s/%s is open on node %s, and has its last up-to-date mirror here",
 			    group, vol->name, other_user(question, config, vol));
 		}
 	}
 	free(is_needed);
 	if (host_has_quorum_copies(config, is_missing, host) &&
 	    other_user(question, config, NULL) != NULL) {
-		say(question, "%s is in use on node %s, and has most configuration copies here", group,
-		    other_user(question, config, NULL));
+		say(question, "%s is in use on node %s, and has most configuration copies here",
+		    group, other_user(question, config, NULL));
 	}
 }
 
@@ -123,8 +125,8 @@ static void judge(struct question *question)
 		return;
 	}
 	if (permit->nodeid != question->nodeid && clock_ms() < permit->until_ms &&
-	    cview_member(cluster->view, permit->nodeid) != NULL && permit->epoch == cview_epoch(cluster) &&
-	    !LIFE_MUTANT(R32_TURN)) {
+	    cview_member(cluster->view, permit->nodeid) != NULL &&
+	    permit->epoch == cview_epoch(cluster) && !LIFE_MUTANT(R32_TURN)) {
 		say(question, "node %s leaves first", cview_name(cluster, permit->nodeid));
 		return;
 	}

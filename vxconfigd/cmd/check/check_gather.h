@@ -28,8 +28,8 @@ struct json_object;
 /* Returns within VX_CHECK_MS + VX_CHECK_CONF_MS. The caller frees the facts. */
 struct json_object *check_gather(void);
 /*
- * Adds to the section "storage": hosts[group, name, has_quorum, needed_by[], lacks_log_of[]], and the
- * group's name to shipping[] if it has ioship.
+ * Adds to the section "storage": hosts[group, name, has_quorum, needed_by[], lacks_log_of[]], and
+ * the group's name to shipping[] if it has ioship.
  */
 void check_gather_hosts(const Vx__Config *config, struct json_object *facts);
 

@@ -82,8 +82,9 @@ static void check_link(struct check *check)
 				       "data use the last one."
 				     : "Remove data_link from vxha.conf.");
 	}
-	check_else_ok(check, "hosts.link",
-		      "The data of volumes have a link of their own. They are not encrypted there.");
+	check_else_ok(
+		check, "hosts.link",
+		"The data of volumes have a link of their own. They are not encrypted there.");
 }
 
 static void check_layout(struct check *check)
@@ -102,20 +103,23 @@ static void check_layout(struct check *check)
 				     group, name);
 		}
 		if (fact_count(host, "lacks_log_of") > 0) {
-			check_add(check, CHECK_WARNING, "hosts.mirrors",
-				  "Node %s has a mirror but no log of these volumes of group %s: %s. "
-				  "The crash of another node can cost a full copy.",
-				  name, group, check_names_of(host, "lacks_log_of").text);
-			check_remedy(check, "Run vxassist -g %s addlog VOLUME host:%s.", group, name);
+			check_add(
+				check, CHECK_WARNING, "hosts.mirrors",
+				"Node %s has a mirror but no log of these volumes of group %s: %s. "
+				"The crash of another node can cost a full copy.",
+				name, group, check_names_of(host, "lacks_log_of").text);
+			check_remedy(check, "Run vxassist -g %s addlog VOLUME host:%s.", group,
+				     name);
 		}
 		if (fact_flag(host, "has_quorum")) {
 			check_add(check, CHECK_WARNING, "hosts.copies",
 				  "Node %s has most configuration copies of group %s, which is "
 				  "disabled without it.",
 				  name, group);
-			check_remedy(check,
-				     "Add a disk of another node. A group that was made with nconfig= "
-				     "does not spread its copies over the nodes.");
+			check_remedy(
+				check,
+				"Add a disk of another node. A group that was made with nconfig= "
+				"does not spread its copies over the nodes.");
 		}
 	}
 	check_else_ok(check, "hosts.mirrors", "Every volume outlasts the loss of any one node.");
@@ -133,10 +137,11 @@ static void check_cluster(struct check *check)
 	FACT_FOR_EACH (resource, check->pacemaker, "resources") {
 		if (fact_is(resource, "agent", "vxclust") &&
 		    fact_number(resource, "stop_timeout_s") < STOP_TIMEOUT_LEAST_S) {
-			check_add(check, CHECK_WARNING, "hosts.stop",
-				  "The stop time-out of %s is %" PRId64 " s. A node that is stopped "
-				  "does not wait longer for a resync from its mirror.",
-				  fact_text(resource, "id"), fact_number(resource, "stop_timeout_s"));
+			check_add(
+				check, CHECK_WARNING, "hosts.stop",
+				"The stop time-out of %s is %" PRId64 " s. A node that is stopped "
+				"does not wait longer for a resync from its mirror.",
+				fact_text(resource, "id"), fact_number(resource, "stop_timeout_s"));
 			check_remedy(check, "Raise it to the time of your longest resync.");
 		}
 	}
@@ -148,10 +153,11 @@ static void check_shipping(struct check *check)
 		for (size_t i = 0; fact_word(check->storage, "shipping", i) != NULL; i++) {
 			if (fact_flag(disk, "queues") &&
 			    fact_is(disk, "group", fact_word(check->storage, "shipping", i))) {
-				check_add(check, CHECK_WARNING, "hosts.ioship",
-					  "Multipath queues the I/O to disk %s while no path is up, "
-					  "so it is not shipped.",
-					  fact_text(disk, "name"));
+				check_add(
+					check, CHECK_WARNING, "hosts.ioship",
+					"Multipath queues the I/O to disk %s while no path is up, "
+					"so it is not shipped.",
+					fact_text(disk, "name"));
 				check_remedy(check, "Set `no_path_retry fail` in multipath.conf.");
 			}
 		}

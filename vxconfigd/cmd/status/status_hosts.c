@@ -16,8 +16,8 @@ static void host_find_need(const Vx__Config *config, const bool *is_missing, con
 
 	for (size_t i = 0; i < config->n_vol && out_reason[0] == '\0'; i++) {
 		if (is_needed[i] && config->vol[i]->upper_rid == 0) {
-			snprintf(out_reason, VX_REASON_MAX, "it has the last up-to-date mirror of %s",
-				 config->vol[i]->name);
+			snprintf(out_reason, VX_REASON_MAX,
+				 "it has the last up-to-date mirror of %s", config->vol[i]->name);
 		}
 	}
 	free(is_needed);

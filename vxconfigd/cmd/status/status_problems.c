@@ -327,7 +327,8 @@ static void judge_disk(struct judge *judge, const struct json_object *disk)
 	}
 	if (fact_flag(disk, "shipped")) {
 		problem(judge, WARNING, "disk.shipped", disk,
-			"This node has no path to disk %s/%s, so its I/O is shipped through another.",
+			"This node has no path to disk %s/%s, so its I/O is shipped through "
+			"another.",
 			group, name);
 		remedy(judge, "Repair the path. The node uses it again by itself.");
 	}

@@ -240,7 +240,8 @@ static void host_cells(struct table *table, const struct json_object *host)
 	table_cell(table, "%s/%s", fact_text(host, "group"), fact_text(host, "name"));
 	table_cell(table, "%lld/%lld", (long long)fact_number(host, "disks_available"),
 		   (long long)fact_number(host, "disks"));
-	table_cell(table, "%s%s", fact_flag(host, "can_stop") ? "yes" : "no: ", fact_text(host, "reason"));
+	table_cell(table, "%s%s",
+		   fact_flag(host, "can_stop") ? "yes" : "no: ", fact_text(host, "reason"));
 }
 
 static bool host_can_stop(const struct json_object *host)

@@ -12,8 +12,8 @@ void hosts_follow(Vx__Config *config);
 /* Returns true if a disk of the group is exported by a node that the view lists as a leaver. */
 bool hosts_have_leaver(const Vx__Config *config, const Vx__View *view);
 /*
- * T29: detaches what lies on the disks of such nodes, as if those had failed for all (V58). It relies
- * only on plexes whose disks are seen.
+ * T29: detaches what lies on the disks of such nodes, as if those had failed for all (V58). It
+ * relies only on plexes whose disks are seen.
  */
 void hosts_distrust_leavers(Vx__Config *config, const Vx__View *view,
 			    bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
