@@ -130,7 +130,7 @@ check-faults: build stage ## break the product in many ways, to show that each c
 FUZZ_SRC := tests/fuzz/fuzz_export.c $(addprefix volio/net/,session.c stream.c wire.c) volio/config/disk_error.c base/format/remote_path.c
 fuzz: build ## run libFuzzer on what vxiod reads from other nodes; FUZZ_SECONDS=60
 	$(Q)tests/deps clang libclang-rt-dev && mkdir -p $(B)/fuzz/corpus
-	$(Q)clang $(CPPFLAGS) -g -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all -o $(B)/fuzz/export $(FUZZ_SRC) \
+	$(Q)clang $(CPPFLAGS) -D_GNU_SOURCE -g -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all -o $(B)/fuzz/export $(FUZZ_SRC) \
 		$(L)/libbase.a $(PKG_LIBS)
 	$(Q)cd $(B)/fuzz && ./export -max_total_time=$(or $(FUZZ_SECONDS),60) -max_len=16384 corpus
 

@@ -26,15 +26,16 @@ config_everywhere() {
 }
 
 story_10() {
-	local disk blind=c
+	local disk reason
 	disk=$(fourth_disk)
-	[ -z "$LOCAL" ] || blind='[bc]' # The disk is not exported.
+	reason="node c.*$disk"
+	[ -z "$LOCAL" ] || reason="does not see" # The disk is not exported.
 	story_need volume
 	say "Each of these is refused with its reason, and changes nothing anywhere."
 	mistake a "vxdg -s init $GROUP $disk=$disk" "exist"
 	typed a "vxdisk setup $disk"
 	[ -n "$LOCAL" ] || lab disk-fail c "$disk"
-	mistake a "vxdg -g $GROUP adddisk $disk=$disk" "node $blind.*$disk"
+	mistake a "vxdg -g $GROUP adddisk $disk=$disk" "$reason"
 	[ -n "$LOCAL" ] || lab disk-heal c "$disk"
 	mistake b "vxdg -g $GROUP adddisk d9=d9" "d9"
 	mistake b "vxassist -g $GROUP make big 900g" "space"
