@@ -18,7 +18,8 @@ def make_volumes(part: Part) -> None:
     part.sh("vxdisk setup b1; vxdisk export b1", "b")
     part.sh("vxdisk setup c1; vxdisk export c1", "c")
     part.sh(f"vxdisk setup a1 d1 d2; vxdisk export a1; vxdg -s -o fss init {GROUP} a1 b1=b_b1 c1=c_c1; vxdg -s init san d1 d2; "
-            f"vxassist -g {GROUP} make local {VOLUME_MIB}m host:a host:b; vxassist -g san make shared {VOLUME_MIB}m layout=mirror; "
+            f"vxassist -g {GROUP} make local {VOLUME_MIB}m host:a host:b; "
+            f"vxassist -g san make shared {VOLUME_MIB}m layout=mirror; "
             f"for volume in {RAW}/local /dev/vx/rdsk/san/shared; do "
             f"dd if=/dev/urandom of=$volume bs=1M count={VOLUME_MIB} conv=notrunc oflag=direct; done")
 
@@ -28,7 +29,8 @@ def start_peer(part: Part) -> None:
     daemon = "qemu-storage-daemon --daemonize"
     part.sh(f"{daemon} {disk}/b2 --nbd-server addr.type=inet,addr.host=10.77.2.2,addr.port=10809 "
             "--export type=nbd,id=nbd,node-name=disk,writable=on", "b")
-    part.sh(f"{daemon} {disk}/a2 --blockdev driver=nbd,node-name=far,server.type=inet,server.host=10.77.2.2,server.port=10809,export=disk "
+    part.sh(f"{daemon} {disk}/a2 "
+            "--blockdev driver=nbd,node-name=far,server.type=inet,server.host=10.77.2.2,server.port=10809,export=disk "
             "--blockdev driver=quorum,node-name=mirror,vote-threshold=1,read-pattern=fifo,children.0=disk,children.1=far "
             "--nbd-server addr.type=unix,addr.path=/run/peer.sock --export type=nbd,id=nbd,node-name=mirror,writable=on; "
             f"dd if={RAW}/local of=/dev/vxdisk/a2 bs=1M oflag=direct")
@@ -59,8 +61,8 @@ def measure_pause(part: Part) -> None:
     """Node a writes to both volumes while b loses power. Each figure is the longest write."""
     lab = part.lab
     paths = {"local": f"{RAW}/local", "shared": "/dev/vx/rdsk/san/shared"}
-    writers = {name: lab.start("a", "sh", "-c", "exec " + fio_command(path, "--rw=randwrite --bs=4k --size=1m --rate_iops=100", 600))
-               for name, path in paths.items()}
+    load = "--rw=randwrite --bs=4k --size=1m --rate_iops=100"
+    writers = {name: lab.start("a", "sh", "-c", "exec " + fio_command(path, load, 600)) for name, path in paths.items()}
     lab.verb("autoboot", "off")
     part.sh("sleep 1")
     lab.verb("crash", "b")

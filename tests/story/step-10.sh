@@ -26,17 +26,15 @@ config_everywhere() {
 }
 
 story_10() {
-	local disk reason
-	disk=$(fourth_disk)
-	reason="node c.*$disk"
+	local reason="node c.*$FOURTH"
 	[ -z "$LOCAL" ] || reason="does not see" # The disk is not exported.
 	story_need volume
 	say "Each of these is refused with its reason, and changes nothing anywhere."
-	mistake a "vxdg -s init $GROUP $disk=$disk" "exist"
-	typed a "vxdisk setup $disk"
-	[ -n "$LOCAL" ] || lab disk-fail c "$disk"
-	mistake a "vxdg -g $GROUP adddisk $disk=$disk" "$reason"
-	[ -n "$LOCAL" ] || lab disk-heal c "$disk"
+	mistake a "vxdg -s init $GROUP $FOURTH=$FOURTH" "exist"
+	typed a "vxdisk setup $FOURTH"
+	[ -n "$LOCAL" ] || lab disk-fail c "$FOURTH"
+	mistake a "vxdg -g $GROUP adddisk $FOURTH=$FOURTH" "$reason"
+	[ -n "$LOCAL" ] || lab disk-heal c "$FOURTH"
 	mistake b "vxdg -g $GROUP adddisk d9=d9" "d9"
 	mistake b "vxassist -g $GROUP make big 900g" "space"
 	mistake c "vxassist -g $GROUP make odd 12zz" "12zz"

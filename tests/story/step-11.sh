@@ -16,22 +16,21 @@ cable_everywhere() {	# cable_everywhere disk-fail|disk-heal DISK
 
 is_rebuilt_without() {	# is_rebuilt_without DISK
 	local disks
-	disks=$(disks_of_volume) && grep -qx "$(fourth_disk)" <<<"$disks" && ! grep -qx "$1" <<<"$disks" &&
+	disks=$(disks_of_volume) && grep -qx "$FOURTH" <<<"$disks" && ! grep -qx "$1" <<<"$disks" &&
 		on b vxinfo -g "$GROUP" -r "$VOLUME" | tee /dev/stderr | grep -q " full "
 }
 
 story_11() {
-	local master pulled spare
-	spare=$(fourth_disk)
+	local master pulled
 	story_need volume
 	master=$(master_node)
-	say "Disk $spare becomes a spare. Hot relocation normally waits ten minutes for a disk to come back; here the master waits 3 s."
+	say "Disk $FOURTH becomes a spare. Hot relocation normally waits ten minutes for a disk to come back; here the master waits 3 s."
 	on "$master" sh -c "echo 'relocation_delay_s = 3' >>/etc/vxha/vxha.conf"
 	typed "$master" "vxconfigd -k"
 	story_need group
-	typed a "vxdisk setup $spare${LOCAL:+ && vxdisk export $spare}"
-	typed a "vxdg -g $GROUP adddisk $spare=$spare"
-	typed a "vxedit -g $GROUP set spare=on $spare"
+	typed a "vxdisk setup $FOURTH${LOCAL:+ && vxdisk export $FOURTH}"
+	typed a "vxdg -g $GROUP adddisk $FOURTH=$FOURTH"
+	typed a "vxedit -g $GROUP set spare=on $FOURTH"
 	pulled=$(disks_of_volume | head -n 1)
 	writers_start
 	await 30 "all six writers have acknowledged writes" writers_acked

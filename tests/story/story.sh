@@ -17,6 +17,8 @@ TREE=$(cd "$STORY_DIR/../.." && pwd)
 NODES="a b c"
 LOCAL=${LOCAL:-} # not empty: the disks are inside the nodes
 GROUP=data VOLUME=vol1
+FOURTH=d4 # the disk that the group lacks at first; node a has it in either kind of lab
+[ -z "$LOCAL" ] || FOURTH=a2
 DEVICE=/dev/vx/rdsk/$GROUP/$VOLUME
 NBD="nbd+unix:///$GROUP/$VOLUME?socket=/run/vxha/nbd.sock"
 # shellcheck disable=SC2089 # typed in a node's shell
@@ -44,10 +46,6 @@ story_disks() {
 			echo "d$((number + 1))"
 		fi
 	done | xargs
-}
-
-fourth_disk() {	# node a has it in either kind of lab
-	story_disks 4 | cut -d " " -f 4
 }
 
 # story_lab_options COUNT: the options of 'lab up' for so many disks.

@@ -33,8 +33,8 @@ while IFS='|' read -r node program word command trace; do
 	fault "trace-$number" 10 "$command: nothing was changed on any node" \
 		mistake_leaves "$node" "$program" "$word" "${trace_of[$trace]}"
 done <<'MISTAKES'
-a|vxdg|init|vxdg -s init $GROUP d4=d4|made
-a|vxdg|adddisk|vxdg -g $GROUP adddisk d4=d4|gone
+a|vxdg|init|vxdg -s init $GROUP $FOURTH=$FOURTH|made
+a|vxdg|adddisk|vxdg -g $GROUP adddisk $FOURTH=$FOURTH|gone
 b|vxdg|d9|vxdg -g $GROUP adddisk d9=d9|gone
 b|vxassist|big|vxassist -g $GROUP make big 900g|made
 c|vxassist|odd|vxassist -g $GROUP make odd 12zz|gone
@@ -42,7 +42,7 @@ c|vxassist|nosuch|vxassist -g nosuch make v 10m|made
 a|vxassist|10m|vxassist -g $GROUP make $VOLUME 10m|made
 MISTAKES
 
-fault other-form 10 'vxdg -s init $GROUP d4=d4: the reason is told' \
+fault other-form 10 'vxdg -s init $GROUP $FOURTH=$FOURTH: the reason is told' \
 	wrap a vxdg 'set -o pipefail; "$real" "$@" 2>&1 | sed "s/ ERROR V-[0-9-]*/:/"'
 
 fault out-without-reason 10 'a node out of the cluster says so' \
