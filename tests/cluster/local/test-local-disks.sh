@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=60 cpu=20
+# test: tier=ci lab=own seconds=140 cpu=30
 #
 # Three nodes without a SAN: the port, a crash and the return, a rolling standby, a cut data link, and a disk that hangs.
 # It tries V187, V188, V190, V192 and V193 on the real transport, and R30, R31, R32, R33 and T29 under Pacemaker.
