@@ -261,11 +261,12 @@ fenced_sum() {
 
 # lab_everywhere disk-fail|disk-heal DISK...: on all nodes of the story.
 lab_everywhere() {
-	local verb=$1 disk n
+	local verb=$1 nodes=$NODES disk n
 	shift
 
+	[ -z "${LOCAL:-}" ] || nodes=all # A local disk has one path.
 	for disk in "$@"; do
-		for n in $(nodes_with_disk "$disk"); do
+		for n in $nodes; do
 			lab "$verb" "$n" "$disk" || return 1
 		done
 	done
