@@ -17,7 +17,7 @@ test_cleanup() {
 # A page with a code block that is not marked must be named in a page_run.
 is_covered() {
 	page_lint "$1" || return 1
-	[ -z "$(page_walk "$1" echo : :)" ] || grep -x "page_run $1" "$PAGE_TREE"/tests/cluster/cli/test-*.sh
+	[ -z "$(page_walk "$1" echo : :)" ] || grep -x "page_run $1" "$PAGE_TREE"/tests/cluster/*/test-*.sh
 }
 
 # passes LINE...: a page of these lines. The subshell keeps its verdict from ending this test.

@@ -82,3 +82,6 @@ fault other-words-9 9 'changes work again, everywhere' \
 
 fault writes-dropped-9 9 'no acknowledged write is missing' \
 	use last writes-dropped
+
+fault controller-busy 9 'Pacemaker has cancelled its monitors' \
+	wrap a crmadmin 'echo S_TRANSITION_ENGINE'

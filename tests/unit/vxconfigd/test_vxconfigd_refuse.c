@@ -27,8 +27,8 @@ static const struct {
 	const char *text;
 } mistakes[] = {
 	{ "vxdg init data dev3", MSG_GROUP_EXISTS, "data" },
-	{ "vxdg init data", MSG_USAGE, "vxdg [-s] init" },
-	{ "vxdg init", MSG_USAGE, "vxdg [-s] init" },
+	{ "vxdg init data", MSG_USAGE, "vxdg [-s] [-o fss] init" },
+	{ "vxdg init", MSG_USAGE, "vxdg [-s] [-o fss] init" },
 	{ "vxdg -g data adddisk", MSG_USAGE, "adddisk" },
 	{ "vxdg -g data adddisk dev99", MSG_DISK_UNKNOWN, "node a" },
 	{ "vxdg -g data adddisk d9=dev99", MSG_DISK_UNKNOWN, "dev99" },
