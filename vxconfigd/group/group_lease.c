@@ -488,6 +488,18 @@ void group_lease_note_loss(struct configd *configd, const char *dgid)
 	}
 }
 
+void group_lease_release_if_lost(struct configd *configd, const Vx__Config *config)
+{
+	for_each_disk (dm, config) {
+		const struct disk *disk = disk_by_id(configd->disks, dm->diskid);
+
+		if (disk != NULL && group_lease_has_lost(configd, disk)) {
+			lease_give_up(lease_find(configd, config->dg->dgid));
+			return;
+		}
+	}
+}
+
 /* The other host must have stopped renewing, and this host must still have most of the copies. */
 void group_lease_regain(struct configd *configd, const Vx__Config *config)
 {

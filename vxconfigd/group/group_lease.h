@@ -65,5 +65,7 @@ bool group_lease_has_lost(const struct configd *configd, const struct disk *disk
 void group_lease_note_loss(struct configd *configd, const char *dgid);
 /* After a scan, bids again for leases that another host took without getting the group. */
 void group_lease_regain(struct configd *configd, const Vx__Config *config);
+/* Releases all leases if another host has taken one, so that this host must acquire them anew. */
+void group_lease_release_if_lost(struct configd *configd, const Vx__Config *config);
 
 #endif

@@ -157,6 +157,10 @@ bool private_must_wait(struct configd *configd, const char *dgid, const struct c
 	struct group *group = group_find(configd, dgid);
 	struct owner_decision decision;
 
+	/* D43: an import that has failed elsewhere may have left too few leases to this host. */
+	if (is_forced && found->config != NULL) {
+		group_lease_release_if_lost(configd, found->config);
+	}
 	if (group == NULL || group_lease_is_held(configd, dgid) || found->config == NULL ||
 	    (found->error != 0 && !is_forced)) {
 		return false;
