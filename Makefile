@@ -19,7 +19,7 @@
 #   packaging/packages.mk  deb rpm dist check-packages
 #   tests/tests.mk         demo check check-{unit,lint,rooms,lab,data,crash,faults,ansible} bench bench-{san,control,nodes} stage released
 #   tests/simulators.mk    sim datasim lifesim check-{sim,sim-exhaustive,datasim,lifesim,mutants,mutants-short}
-#   tests/vm/vm.mk         check-vm bench-vm bench-peers
+#   tests/vm/vm.mk         check-vm bench-vm bench-peers bench-drbd
 
 MAKEFLAGS += --no-builtin-rules
 

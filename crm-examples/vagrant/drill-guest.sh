@@ -51,15 +51,18 @@ drop() {
 do_wait_healthy() {
 	wait_for 400 "all nodes to join" all_joined
 	wait_for 200 "vxdg-data to start on all nodes" runs_everywhere vxdg-data-clone
-	wait_for 120 "all paths to work" all_paths_work
+	is_local || wait_for 120 "all paths to work" all_paths_work
 	wait_for 200 "all mirrors to be in sync (see vxstatus)" mirrors_in_sync
 	vxclustadm nidmap
 }
 
+# With local disks, the mirrors lie on the two nodes that the drills harm.
 do_prepare() {
+	local places=(d1 d2)
+	! is_local || places=(host:node2 host:node3)
 	do_wait_healthy
 	vxprint -g data drill >/dev/null 2>&1 ||
-		vxassist -g data make drill 32m layout=mirror nmirror=2 logtype=drl d1 d2
+		vxassist -g data make drill 32m layout=mirror nmirror=2 logtype=drl "${places[@]}"
 	wait_for 200 "the volume drill to be in sync" mirrors_in_sync
 }
 
@@ -105,7 +108,12 @@ do_wait_fenced() {
 
 do_boot_id() { cat /proc/sys/kernel/random/boot_id; }
 
-do_cut_ring() { drop "${NODE_ADDRESSES[@]:0:${#NODE_ADDRESSES[@]}-1}"; }
+do_storage() { echo "$STORAGE"; }
+
+do_cut_ring() {
+	local others=$((${#NODE_NAMES[@]} - 1))
+	drop "${NODE_ADDRESSES[@]:0:others}" "${NODE_DATA_ADDRESSES[@]:0:others}"
+}
 
 do_pull_path() {
 	drop "${PORTALS%% *}"
@@ -127,6 +135,9 @@ do_unmap_lun() {
 }
 
 do_map_luns() { bash "$PROVISION/san.sh"; }
+
+# set_disk_state DISK offline|running: the kernel fails all I/O to a disk that is offline.
+do_set_disk_state() { echo "$2" >"/sys/block/$(basename "$(realpath "$LOCAL_DISKS/$1")")/device/state"; }
 
 do_wait_detached() {
 	wait_for 180 "a mirror to be detached" has_detached_plex

@@ -15,6 +15,7 @@ class VxhaLab
   # A setting that is fixed cannot change while machines exist.
   Setting = Struct.new(:default, :pattern, :expected, :fixed)
   SETTINGS = {
+    'STORAGE' => Setting.new('san', /\A(san|local)\z/, 'san or local', true),
     'NODES' => Setting.new('2', /\A[23]\z/, '2 or 3', true),
     'TOOL' => Setting.new('pcs', /\A(pcs|crm)\z/, 'pcs or crm', false),
     'FENCE' => Setting.new('sbd', /\A(sbd|scsi)\z/, 'sbd or scsi', true),
@@ -29,13 +30,25 @@ class VxhaLab
   }.freeze
   NUMBERS = %w[NODES MEMORY CPUS SLOW].freeze
   NETWORKS = %w[vxha-ring vxha-path1 vxha-path2].freeze
+  LOCAL_DISKS = %w[d1 d2].freeze
   OWN_BOXES = '/var/cache/vxha-box' # make-box writes them.
 
   def initialize(state_directory, environment)
     @directory = File.join(state_directory, 'vxha')
     @has_machines = Dir.glob('machines/*/*/id', base: state_directory).any?
     stored = @has_machines ? stored_values : {}
+    stored = { 'STORAGE' => 'san' }.merge(stored) unless stored.empty? # An older lab has not stored it.
     @values = SETTINGS.to_h { |name, setting| [name, choose(name, setting, environment[name], stored[name])] }
+    settle_local(environment) if local?
+  end
+
+  def local?
+    self['STORAGE'] == 'local'
+  end
+
+  # The serial numbers of the disks that only this machine has.
+  def local_disks(machine)
+    local? ? LOCAL_DISKS.map { |disk| "#{machine}-#{disk}" } : []
   end
 
   def [](name)
@@ -66,7 +79,7 @@ class VxhaLab
   end
 
   def machines
-    ['san', *nodes]
+    local? ? nodes : ['san', *nodes]
   end
 
   # The scripts in provision/ that a machine runs.
@@ -77,8 +90,8 @@ class VxhaLab
   end
 
   def interfaces(machine)
-    host = 10 + machines.index(machine)
-    NETWORKS.each_with_index.map do |network, subnet|
+    host = 10 + ['san', *nodes].index(machine)
+    (local? ? NETWORKS.first(2) : NETWORKS).each_with_index.map do |network, subnet|
       { network: network, ip: "10.93.#{subnet}.#{host}", mac: "52:54:00:93:0#{subnet}:#{host}" }
     end
   end
@@ -96,6 +109,14 @@ class VxhaLab
   end
 
   private
+
+  # Without the storage server there is no quorum device and no shared disk, so only a watchdog can fence a node.
+  def settle_local(environment)
+    raise Error, 'STORAGE=local needs NODES=3, because it has no quorum device.' if environment['NODES'] == '2'
+    raise Error, 'STORAGE=local needs FENCE=sbd: reservations cannot protect a local disk.' if self['FENCE'] != 'sbd'
+
+    @values['NODES'] = '3'
+  end
 
   def own_box
     "#{OWN_BOXES}/#{File.basename(box)}.box" if box.start_with?('vxha/') && self['BOX_URL'].empty?
@@ -122,12 +143,20 @@ class VxhaLab
                  'without that variable.'
   end
 
-  def guest_settings
+  def storage_settings
+    if local?
+      disks = LOCAL_DISKS.map { |disk| "#{disk}=/dev/disk/by-id/ata-QEMU_HARDDISK_$HOSTNAME-#{disk}" }
+      addresses = nodes.map { |node| interfaces(node).last[:ip] }
+      return ['STORAGE=local', %(DISKS="#{disks.join(' ')}"), %(DATA_ADDRESSES="#{addresses.join(' ')}")]
+    end
     san, *portals = interfaces('san').map { |nic| nic[:ip] }
+    ["QNETD=#{san}", %(PORTALS="#{portals.join(' ')}")]
+  end
+
+  def guest_settings
     <<~SETTINGS
       NODES="#{nodes.map { |node| "#{node}=#{interfaces(node).first[:ip]}" }.join(' ')}"
-      QNETD=#{san}
-      PORTALS="#{portals.join(' ')}"
+      #{storage_settings.join("\n")}
       #{%w[TOOL FENCE PCSD SLOW].map { |name| "#{name}=#{self[name]}" }.join("\n")}
       DEBS=/opt/vxha-debs
     SETTINGS

@@ -18,9 +18,11 @@ bench-vm: ## compare ublk and loop devices with md RAID1 in a qemu guest
 	$(Q)tests/vm/vm image
 	$(Q)tests/vm/bench
 
-.PHONY: bench-peers
+.PHONY: bench-peers bench-drbd
 bench-peers: ## compare vxha with md-cluster and lvmlockd in two qemu guests
+bench-drbd: ## compare local disks with DRBD in two qemu guests
+bench-peers bench-drbd:
 	$(Q)tests/deps
 	+$(Q)$(MAKE) --no-print-directory build $(if $(VM_DEBS),,deb SUITE=$(or $(VM_SUITE),bookworm))
 	$(Q)tests/vm/vm image
-	$(Q)tests/vm/bench-peers
+	$(Q)tests/vm/$@

@@ -3,14 +3,20 @@
 #
 # cluster-crm.sh - the part of cluster.sh that uses crmsh. Each load reaches the cluster in one step.
 
-configure_membership() {
+fencing_property() { ! is_local || echo "stonith-watchdog-timeout=${MSGWAIT_S}s"; }
+
+fence_device() {
 	local parameter quoted=()
+	! is_local || return 0
 	for parameter in "${FENCE_PARAMETERS[@]}"; do quoted+=("${parameter%%=*}=\"${parameter#*=}\""); done
+	echo "primitive fence stonith:$FENCE_AGENT params ${quoted[*]} meta ${FENCE_META[*]}" \
+		"op monitor interval=120s timeout=$((30 * SLOW))s op start interval=0s timeout=$((30 * SLOW))s"
+}
+
+configure_membership() {
 	crm configure load update - <<-EOF
-		property stonith-enabled=true stonith-timeout=${FENCE_TIMEOUT_S}s no-quorum-policy=freeze load-threshold=0%
-		primitive fence stonith:$FENCE_AGENT params ${quoted[*]} meta ${FENCE_META[*]} \
-			op monitor interval=120s timeout=$((30 * SLOW))s \
-			op start interval=0s timeout=$((30 * SLOW))s
+		property stonith-enabled=true stonith-timeout=${FENCE_TIMEOUT_S}s no-quorum-policy=freeze load-threshold=0% $(fencing_property)
+		$(fence_device)
 		primitive vxclust ocf:vxha:vxclust params join_timeout=$((180 * SLOW)) meta failure-timeout=120s \
 			op start interval=0s timeout=$((200 * SLOW))s \
 			op stop interval=0s timeout=$((200 * SLOW))s \

@@ -15,8 +15,12 @@ in_one_change() (
 
 edit_membership() {
 	pcs -f "$1" property set stonith-enabled=true stonith-timeout="${FENCE_TIMEOUT_S}s" no-quorum-policy=freeze load-threshold=0%
-	pcs -f "$1" stonith create fence "$FENCE_AGENT" "${FENCE_PARAMETERS[@]}" \
-		op monitor interval=120s timeout=$((30 * SLOW))s start timeout=$((30 * SLOW))s meta "${FENCE_META[@]}"
+	if is_local; then
+		pcs -f "$1" property set stonith-watchdog-timeout="${MSGWAIT_S}s"
+	else
+		pcs -f "$1" stonith create fence "$FENCE_AGENT" "${FENCE_PARAMETERS[@]}" \
+			op monitor interval=120s timeout=$((30 * SLOW))s start timeout=$((30 * SLOW))s meta "${FENCE_META[@]}"
+	fi
 	pcs -f "$1" resource create vxclust ocf:vxha:vxclust join_timeout=$((180 * SLOW)) \
 		op start timeout=$((200 * SLOW))s stop timeout=$((200 * SLOW))s \
 		monitor interval=$((10 * SLOW))s timeout=$((30 * SLOW))s \

@@ -18,15 +18,29 @@ all_online() {
 }
 
 # The group gets the first three disks. vxdisk setup refuses a disk that holds anything else.
-make_group() {
+make_san_group() {
 	local disk members=()
-	! vxdg list data >/dev/null 2>&1 || return 0
 	for disk in "${DISK_NAMES[@]:0:3}"; do
 		vxdisk setup "/dev/mapper/$disk"
 		members+=("$disk=/dev/mapper/$disk")
 	done
 	vxdg -s init data "${members[@]}"
 }
+
+# The group gets the first disk of each node. The other nodes know an exported disk as HOST_DISK.
+make_local_group() {
+	local index node device disk=${DISK_NAMES[0]} members=()
+	for index in "${!NODE_NAMES[@]}"; do
+		node=${NODE_NAMES[index]} device=$disk
+		[ "$node" = "${HOSTNAME%%.*}" ] || device=${node}_$disk
+		on "${NODE_ADDRESSES[index]}" "vxdisk setup $disk && vxdisk export $disk"
+		wait_for 60 "the disk $disk of $node (see vxdisk list)" vxdisk list "$device"
+		members+=("$node-$disk=$device")
+	done
+	vxdg -s -o fss init data "${members[@]}"
+}
+
+make_group() { vxdg list data >/dev/null 2>&1 || "make_${STORAGE}_group"; }
 
 make_volume() {
 	vxprint -g data vol1 >/dev/null 2>&1 || vxassist -g data make vol1 200m layout=mirror nmirror=2 logtype=drl

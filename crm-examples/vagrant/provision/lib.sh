@@ -9,6 +9,7 @@ PROVISION=$(dirname "$(realpath "${BASH_SOURCE[0]}")")
 TREE=$(realpath "$PROVISION/../../..")
 SETTINGS=/etc/vxha-lab.conf
 SUITE=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
+LOCAL_DISKS=/etc/vxha/disks # With STORAGE=local, a link in it gives each disk its short name.
 TARGET=iqn.2025-01.example.vxha-lab:san
 # shellcheck source=crm-examples/vagrant/provision/packages.sh
 . "$PROVISION/packages.sh"
@@ -23,6 +24,7 @@ die() {
 # Sets the defaults, reads $SETTINGS over them, and checks the result. ../README.md describes each setting.
 read_settings() {
 	local entry
+	STORAGE=san DATA_ADDRESSES=''
 	NODES='' QNETD='' PORTALS='' TOOL=pcs FENCE=sbd PCSD=yes SLOW=1 CLUSTER=vxha DEBS=$TREE/build/deb
 	# LIO makes a WWID of 36001405 and the 25 digits of the LUN's serial number.
 	DISKS=$(printf 'd%s=360014050000000000000000000000d0%s ' 1 1 2 2 3 3 4 4)
@@ -39,11 +41,16 @@ read_settings() {
 		NODE_ADDRESSES+=("${entry#*=}")
 	done
 	for entry in $DISKS; do
-		[[ $entry =~ ^[a-z][a-z0-9]*=[^=]+$ ]] || die "$SETTINGS: \"$entry\" in DISKS is not NAME=WWID."
+		[[ $entry =~ ^[a-z][a-z0-9]*=[^=]+$ ]] || die "$SETTINGS: \"$entry\" in DISKS is not NAME=WWID or NAME=PATH."
 		DISK_NAMES+=("${entry%=*}")
 	done
 	[ ${#NODE_NAMES[@]} -ge 2 ] || die "$SETTINGS: NODES must name at least two nodes."
-	[ ${#DISK_NAMES[@]} -ge 3 ] || die "$SETTINGS: DISKS must name at least three disks."
+	read -ra NODE_DATA_ADDRESSES <<<"$DATA_ADDRESSES"
+	case $STORAGE in
+	san) [ ${#DISK_NAMES[@]} -ge 3 ] || die "$SETTINGS: DISKS must name at least three disks." ;;
+	local) check_local_settings ;;
+	*) die "$SETTINGS: STORAGE is \"$STORAGE\"; expected san or local." ;;
+	esac
 	[[ $TOOL =~ ^(pcs|crm)$ ]] || die "$SETTINGS: TOOL is \"$TOOL\"; expected pcs or crm."
 	[[ $FENCE =~ ^(sbd|scsi)$ ]] || die "$SETTINGS: FENCE is \"$FENCE\"; expected sbd or scsi."
 	[[ $PCSD =~ ^(yes|no)$ ]] || die "$SETTINGS: PCSD is \"$PCSD\"; expected yes or no."
@@ -61,12 +68,20 @@ read_settings() {
 	FENCE_TIMEOUT_S=$((2 * MSGWAIT_S))
 }
 
+check_local_settings() {
+	[[ $DISKS = *=/* ]] || die "$SETTINGS: with STORAGE=local, DISKS must name this machine's disks as NAME=PATH."
+	[ "$FENCE" = sbd ] || die "$SETTINGS: with STORAGE=local, FENCE must be sbd."
+	[ ${#NODE_DATA_ADDRESSES[@]} = ${#NODE_NAMES[@]} ] || die "$SETTINGS: DATA_ADDRESSES must have one address for each node."
+}
+
+is_local() { [ "$STORAGE" = local ]; }
+
 uses_qdevice() { [ $((${#NODE_NAMES[@]} % 2)) = 0 ]; }
 
 # The reservation key of the node with this index, in hexadecimal.
 reservation_key() { printf '%x' $((0xa1 + $1)); }
 
-# Sets FENCE_AGENT, FENCE_PARAMETERS and FENCE_META.
+# Sets FENCE_AGENT, FENCE_PARAMETERS and FENCE_META. With STORAGE=local the watchdog fences, and there is no device.
 describe_fence_device() {
 	local index keys=() devices=("${DISK_NAMES[@]/#//dev/mapper/}")
 	if [ "$FENCE" = sbd ]; then

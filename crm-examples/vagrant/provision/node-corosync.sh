@@ -57,8 +57,10 @@ EOF
 EOF
 	printf '}\n\nnodelist {\n'
 	for index in "${!NODE_NAMES[@]}"; do
-		printf '\tnode {\n\t\tname: %s\n\t\tnodeid: %s\n\t\tring0_addr: %s\n\t}\n' \
+		printf '\tnode {\n\t\tname: %s\n\t\tnodeid: %s\n\t\tring0_addr: %s\n' \
 			"${NODE_NAMES[index]}" $((index + 1)) "${NODE_ADDRESSES[index]}"
+		! is_local || printf '\t\tring1_addr: %s\n' "${NODE_DATA_ADDRESSES[index]}"
+		printf '\t}\n'
 	done
 	echo '}'
 }

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash
 #
-# node-disks.sh - the part of node.sh that makes each shared disk a multipath map, /dev/mapper/NAME
+# node-disks.sh - the part of node.sh that gives each disk its name: a multipath map in /dev/mapper, or a link
 
 # Prints NAME=WWID of each disk that this node uses.
 used_disks() {
@@ -54,7 +54,17 @@ log_in() {
 	"${record[@]}" --login || die "cannot log in to $TARGET at $1. Run san.sh on the storage server first."
 }
 
-attach_disks() {
+link_local_disks() {
+	local entry link
+	mkdir -p "$LOCAL_DISKS"
+	for entry in $DISKS; do
+		link=$LOCAL_DISKS/${entry%=*}
+		wait_for 60 "the disk ${entry#*=}" test -b "${entry#*=}"
+		[ "$(readlink "$link")" = "${entry#*=}" ] || ln -sfn "${entry#*=}" "$link"
+	done
+}
+
+attach_shared_disks() {
 	local entry
 	configure_multipath
 	if [ -n "$PORTALS" ]; then

@@ -21,10 +21,13 @@ format_sbd_disk() {
 
 prepare_sbd() {
 	# A node that boots quickly must not come back while the others still wait for the end of its fencing.
-	local delay_s=$((TOKEN_S + CONSENSUS_S + MSGWAIT_S))
-	format_sbd_disk
+	local delay_s=$((TOKEN_S + CONSENSUS_S + MSGWAIT_S)) device=
+	if ! is_local; then
+		format_sbd_disk
+		device=SBD_DEVICE=/dev/mapper/sbd
+	fi
 	write_file /etc/default/sbd <<-EOF
-		SBD_DEVICE=/dev/mapper/sbd
+		${device:-# Without a device, sbd fences with the watchdog alone.}
 		SBD_PACEMAKER=yes
 		SBD_STARTMODE=always
 		SBD_DELAY_START=$delay_s

@@ -55,6 +55,10 @@ install_vxha() {
 		dpkg --force-confold --install "$package" || apt_get --fix-broken --no-remove install
 		echo "$checksum" >$CACHE/installed
 	fi
+	if is_local; then
+		write_block /etc/vxha/vxha.conf <<<"disks = $LOCAL_DISKS/*"
+		return
+	fi
 	# iSCSI and multipath need 10 + 5 * SLOW seconds to leave a silent path.
 	write_block /etc/vxha/vxha.conf <<<"disks = ${DISK_NAMES[*]/#//dev/mapper/}
 mirror_timeout_s = $((15 + 5 * SLOW))"

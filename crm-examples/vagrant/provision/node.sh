@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# node.sh - makes this machine a node: packages, shared disks, the means of fencing, Corosync and Pacemaker
+# node.sh - makes this machine a node: packages, disks, the means of fencing, Corosync and Pacemaker
 #
 # Run it on each node in the order of NODES, and then cluster.sh on one of them. The cluster has no quorum until all
 # nodes are there, and Pacemaker starts no resource until cluster.sh has given it a fence device.
@@ -29,7 +29,7 @@ if [ "$TOOL" = pcs ]; then packages+=("${PCS_PACKAGES[@]}"); else packages+=("${
 if [ "$FENCE" = sbd ]; then packages+=("${SBD_PACKAGES[@]}"); else packages+=("${SCSI_PACKAGES[@]}"); fi
 install_packages "${packages[@]}"
 install_vxha
-attach_disks
+if is_local; then link_local_disks; else attach_shared_disks; fi
 prepare_fencing
 configure_corosync
 start_cluster

@@ -14,7 +14,7 @@ set_name() {
 	write_file /etc/hostname <<<"$name"
 	hostname "$name"
 	{
-		echo "$QNETD san"
+		is_local || echo "$QNETD san"
 		for entry in $NODES; do echo "${entry#*=} ${entry%=*}"; done
 	} | write_block /etc/hosts
 }
