@@ -278,6 +278,7 @@
 	X(R32_TURN, "one node with exported disks leaves at a time") \
 	X(V194_SCAN, "an I/O error detaches no plex whose disk another node can reach") \
 	X(V194_HUNG, "a disk whose path hangs is not used through another node") \
+	X(R34_DEFER, "a node that has too few copies of a group fences nobody for it") \
 	X(R33_WAIT, "an exported disk that hangs holds up no view") \
 	X(R33_FAIL, "such a disk takes no I/O until it has finished the old one") \
 	X(V189_DOUBT, "a write that was sent does not fail before the host has cut its connection") \

@@ -35,7 +35,7 @@ void cview_set(struct cview *cluster, const Vx__View *view)
 	}
 	cluster->member = cview_member(view, cluster->self) != NULL;
 	cluster->open = cluster->member;
-	cluster->wait_view = false;
+	cluster->wait_view = cluster->wait_fencing = false;
 	cluster->was_settled = cluster->was_settled || cluster->settled;
 	cluster->settled = false;
 }
@@ -62,7 +62,7 @@ void cview_clear(struct cview *cluster)
 	cluster->open = false;
 	cluster->settled = false;
 	cluster->was_settled = false;
-	cluster->wait_view = false;
+	cluster->wait_view = cluster->wait_fencing = false;
 	cluster->state = VX__NODE_STATE__NODE_OUT;
 	cluster->master_serial = 0;
 }

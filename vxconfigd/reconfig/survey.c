@@ -10,6 +10,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/group/shelf.h"
@@ -140,6 +141,30 @@ static bool survey_is_left_behind(struct configd *configd, const char *dgid,
 	return true;
 }
 
+/* R34: returns true if the group cannot start in this view, so that its former members need no fencing yet. */
+static bool survey_defers_fencing(struct configd *configd, const char *dgid, const struct copies_found *found)
+{
+	const struct group *group = group_find(configd, dgid);
+
+	return found->error != 0 && found->config != NULL && found->config->dg->fss &&
+	       (group == NULL || group->config == NULL) && !configd->steps->proof_asked &&
+	       !configd->cluster.wait_fencing && request_import_waiting(configd, dgid) == NULL &&
+	       !LIFE_MUTANT(R34_DEFER);
+}
+
+static void survey_add_writers(struct survey *survey, const struct copies_found *found)
+{
+	for (size_t i = 0; i < found->durable_count; i++) {
+		survey_add_member(survey, found->durable[i]);
+	}
+	for (size_t i = 0; i < found->claimant_count; i++) {
+		survey_add_member(survey, found->claimant[i]);
+	}
+	for (size_t i = 0; i < found->open_claims.count; i++) {
+		open_claims_add(&survey->open_claims, found->open_claims.epoch[i]);
+	}
+}
+
 static void survey_on_read(void *ctx, struct copies_found *found)
 {
 	struct survey_group *item = ctx;
@@ -158,14 +183,8 @@ static void survey_on_read(void *ctx, struct copies_found *found)
 		clust_abort(configd->clust, survey->reason);
 	}
 	survey_epoch(survey, found->max_epoch);
-	for (size_t i = 0; i < found->durable_count; i++) {
-		survey_add_member(survey, found->durable[i]);
-	}
-	for (size_t i = 0; i < found->claimant_count; i++) {
-		survey_add_member(survey, found->claimant[i]);
-	}
-	for (size_t i = 0; i < found->open_claims.count; i++) {
-		open_claims_add(&survey->open_claims, found->open_claims.epoch[i]);
+	if (!survey_defers_fencing(configd, item->dgid, found)) {
+		survey_add_writers(survey, found);
 	}
 	if (found->error != 0) { /* the group will be disabled; the view goes on */
 		log_warning("dg=%s survey: %s", item->name, found->reason);

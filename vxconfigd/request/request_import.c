@@ -294,7 +294,7 @@ static int import_check_proof(struct import *import, const struct copies_found *
 	snprintf(reason, sizeof(reason), "disk group %s: " UNPROVEN_TEXT, found->config->dg->name,
 		 life->name);
 	req->view_asked = true;
-	configd->cluster.wait_view = true;
+	configd->cluster.wait_view = configd->cluster.wait_fencing = true;
 	clust_ask_view(configd->clust, reason);
 	return -VX_E_AGAIN;
 }
