@@ -80,7 +80,7 @@ struct group {
 	bool loaded; /* vxiod runs it */
 	uint32_t deputy; /* of this view, as in GroupView */
 	struct group_told told;
-	uint64_t rerouted_ms; /* V194: when vxiod last got other paths after an I/O error */
+	uint64_t rerouted_ms; /* V194: when vxiod last got other paths */
 	struct touched touched; /* since then, and what it did not take, for it had let go of its volumes */
 	bool is_imported; /* what it will be told next: the group was imported just now (V26) */
 	bool equal; /* what it will be told next: plexes are equal, for nobody used the group (V49) */
@@ -185,9 +185,10 @@ void group_paths_free(Vx__DiskPath **path, size_t count);
 /* Has vxiod run what is in force; what is suspended for the pending transaction may go on with it. done may be NULL. */
 void group_load(struct group *group, void (*done)(void *ctx, int error, const char *reason), void *ctx);
 void group_unload(struct group *group);
-/* The disks were looked at: vxiod is told of those that it runs without, or that are somewhere else now.
- * Returns true if there were any. */
-bool group_find_disks(struct group *group);
+/* Returns true if the last scan has found disks that vxiod runs without, or that are somewhere else now. */
+bool group_has_new_paths(const struct group *group);
+/* The disks were looked at: vxiod is told of such disks. */
+void group_find_disks(struct group *group);
 /* What is suspended for the pending transaction goes on, if that was not said with a load. */
 void group_resume_pending(struct group *group);
 /* Is there a load, told up to that one (group_load_serial()), that vxiod has not answered? */

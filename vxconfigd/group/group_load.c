@@ -121,6 +121,9 @@ static void group_tell_whole(struct group *group, struct group_load_call *call)
 	load.n_path = group_paths(configd, group->config, &load.path);
 	msg.body_case = VX__IPC__BODY_IOD_LOAD;
 	msg.iod_load = &load;
+	if (group->told.connection != 0 && group->told.paths != group_paths_hash(load.path, load.n_path)) {
+		group->rerouted_ms = clock_ms();
+	}
 	group->told = (struct group_told){ .connection = iod_connection(configd->iod),
 					   .epoch = config.epoch,
 					   .seq = config.seq,
@@ -310,27 +313,31 @@ void group_unload(struct group *group)
 	group_notes_save(configd);
 }
 
-bool group_find_disks(struct group *group)
+bool group_has_new_paths(const struct group *group)
 {
-	struct configd *configd = group->configd;
-	bool quiet = cview_is_settled(&configd->cluster);
 	Vx__DiskPath **path;
 	size_t count;
 
-	if (group->gone || !group->loaded || group->config == NULL || group->taking_over ||
-	    group->pending.propose != NULL || !quiet) {
-		return false; /* the next load, or look, has it */
+	if (group->gone || !group->loaded || group->config == NULL) {
+		return false;
 	}
-	count = group_paths(configd, group->config, &path);
+	count = group_paths(group->configd, group->config, &path);
 
 	bool has_changed = group->told.connection != 0 && count >= group->told.disks &&
 			   group_paths_hash(path, count) != group->told.paths;
 
-	if (has_changed) {
-		group_load(group, NULL, NULL);
-	}
 	group_paths_free(path, count);
 	return has_changed;
+}
+
+void group_find_disks(struct group *group)
+{
+	if (group->taking_over || group->pending.propose != NULL || !cview_is_settled(&group->configd->cluster)) {
+		return; /* the next load, or look, has it */
+	}
+	if (group_has_new_paths(group)) {
+		group_load(group, NULL, NULL);
+	}
 }
 
 void event_on_told(void *ctx, int error, const char *reason, const Vx__Ipc *answer)

@@ -26,10 +26,12 @@ static void shipping_on_scanned(void *ctx)
 	struct group *group = group_find(held->configd, held->event->dgid);
 
 	exports_update(held->configd);
-	if (group != NULL && group_find_disks(group)) {
-		group->rerouted_ms = clock_ms();
+	if (group != NULL) {
+		group_find_disks(group);
 	}
-	if (group == NULL || held->received_ms > group->rerouted_ms + VX_SHIP_SETTLE_MS) {
+	/* During a reconfiguration or a transaction, vxiod gets the new paths only afterwards. */
+	if (group == NULL || (held->received_ms > group->rerouted_ms + VX_SHIP_SETTLE_MS &&
+			      !group_has_new_paths(group))) {
 		held->report(held->configd, held->event);
 	}
 	proto_free(held->event);

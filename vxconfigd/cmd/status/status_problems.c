@@ -290,6 +290,8 @@ static void judge_failing(struct judge *judge, const struct json_object *disk)
 static void judge_disk(struct judge *judge, const struct json_object *disk)
 {
 	const char *name = fact_text(disk, "name"), *group = fact_text(disk, "group");
+	const bool is_local = fact_text(disk, "host")[0] != '\0';
+	const char *export = is_local ? "vxdisk export DEVICE; " : "";
 	char key[2 * VX_WORD_MAX];
 
 	if (!fact_is(disk, "state", "online")) {
@@ -303,8 +305,8 @@ static void judge_disk(struct judge *judge, const struct json_object *disk)
 		problem(judge, WARNING, "disk.removed", disk,
 			"Disk %s/%s waits for its replacement.", group, name);
 		remedy(judge,
-		       "vxdisk setup DEVICE; vxdg -g %s -k adddisk %s=DEVICE; vxrecover -g %s",
-		       group, name, group);
+		       "vxdisk setup DEVICE; %svxdg -g %s -k adddisk %s=DEVICE; vxrecover -g %s",
+		       export, group, name, group);
 		return;
 	}
 	if (fact_is(disk, "history", "diverged")) {
@@ -321,9 +323,9 @@ static void judge_disk(struct judge *judge, const struct json_object *disk)
 			fact_count(disk, "paths") > 1 ? "No node can" : "This node cannot", group,
 			name);
 		remedy(judge,
-		       "Bring it back, or replace it: vxdisk setup DEVICE; vxdg -g %s -k rmdisk "
+		       "Bring %s back, or replace it: vxdisk setup DEVICE; %svxdg -g %s -k rmdisk "
 		       "%s; vxdg -g %s -k adddisk %s=DEVICE",
-		       group, name, group, name);
+		       is_local ? "the disk or its host" : "it", export, group, name, group, name);
 	}
 	if (fact_flag(disk, "shipped")) {
 		problem(judge, WARNING, "disk.shipped", disk,

@@ -88,7 +88,9 @@ static void add_disk(struct json_object *list, const struct storage *storage, si
 	json_add_text(disk, "name", dm->name);
 	json_add_text(disk, "id", dm->diskid);
 	json_add_text(disk, "device", health->device);
-	if (dm->host[0] == '\0' && path_is_remote(health->target)) {
+	if (dm->host[0] != '\0') {
+		json_add_text(disk, "host", dm->host);
+	} else if (path_is_remote(health->target)) {
 		json_add_bool(disk, "shipped", true);
 	}
 	json_add_text(disk, "state", disk_state(dm, health));
