@@ -6,10 +6,13 @@ require 'digest'
 require 'fileutils'
 require 'json'
 require 'openssl'
+require_relative 'machines'
 
-# The settings and the addresses of the lab. Settings come from the environment, and are remembered while any of the
+# The settings of the lab. They come from the environment, and are remembered while any of the
 # lab's machines exists, so that later commands need no variables.
 class VxhaLab
+  include VxhaMachines
+
   Error = Class.new(StandardError)
 
   # A setting that is fixed cannot change while machines exist.
@@ -29,8 +32,6 @@ class VxhaLab
     'SLOW' => Setting.new('1', /\A[1-4]\z/, 'a number from 1 to 4', true)
   }.freeze
   NUMBERS = %w[NODES MEMORY CPUS SLOW].freeze
-  NETWORKS = %w[vxha-ring vxha-path1 vxha-path2].freeze
-  LOCAL_DISKS = %w[d1 d2].freeze
   OWN_BOXES = '/var/cache/vxha-box' # make-box writes them.
 
   def initialize(state_directory, environment)
@@ -40,15 +41,6 @@ class VxhaLab
     stored = { 'STORAGE' => 'san' }.merge(stored) unless stored.empty? # An older lab has not stored it.
     @values = SETTINGS.to_h { |name, setting| [name, choose(name, setting, environment[name], stored[name])] }
     settle_local(environment) if local?
-  end
-
-  def local?
-    self['STORAGE'] == 'local'
-  end
-
-  # The serial numbers of the disks that only this machine has.
-  def local_disks(machine)
-    local? ? LOCAL_DISKS.map { |disk| "#{machine}-#{disk}" } : []
   end
 
   def [](name)
@@ -72,28 +64,6 @@ class VxhaLab
 
     raise Error, "the box #{own_box} is missing. `sudo ./make-box` builds vxha/bookworm, and " \
                  '`sudo ./make-box trixie` builds vxha/trixie. BOX or BOX_URL chooses another.'
-  end
-
-  def nodes
-    (1..self['NODES']).map { |number| "node#{number}" }
-  end
-
-  def machines
-    local? ? nodes : ['san', *nodes]
-  end
-
-  # The scripts in provision/ that a machine runs.
-  def roles(machine)
-    return %w[san] if machine == 'san'
-
-    machine == nodes.last ? %w[node cluster] : %w[node]
-  end
-
-  def interfaces(machine)
-    host = 10 + ['san', *nodes].index(machine)
-    (local? ? NETWORKS.first(2) : NETWORKS).each_with_index.map do |network, subnet|
-      { network: network, ip: "10.93.#{subnet}.#{host}", mac: "52:54:00:93:0#{subnet}:#{host}" }
-    end
   end
 
   # Each machine gets the files of this directory.

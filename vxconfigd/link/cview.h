@@ -40,7 +40,7 @@ struct cview {
 	size_t peer_count;
 	uint64_t reported_ms; /* of this node's first disk access report in this view */
 	bool wait_view;	      /* nothing begins until the next view */
-	bool wait_fencing;    /* ... which an import has requested, so that former members are fenced (T17) */
+	bool wait_fencing;    /* that view must fence the former members of a group (T17) */
 	bool held;	      /* vxclustd has asked for prestop (R9) */
 	bool left;	     /* this daemon has reported that its part of the leave is done (R12) */
 	uint64_t mastership; /* counts views in which another node was master */

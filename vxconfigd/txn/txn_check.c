@@ -156,11 +156,9 @@ static void txn_check_on_probe(void *ctx, int error, const char *diskid, const c
 		}
 	}
 	if (error != 0) {
-		const char *id = diskid != NULL ? diskid : "";
-		const bool is_new = group != NULL && (group->config == NULL || config_dm_disk(group->config, id) == NULL);
-
-		txn_check_no(check, -VX_E_NODISK, "does not see disk %s (%s): %s%s", txn_check_disk_name(check, id), id,
-			     reason, is_new ? "; a local disk needs vxdisk export" : "");
+		txn_check_no(check, -VX_E_NODISK, "does not see disk %s (%s): %s",
+			     txn_check_disk_name(check, diskid != NULL ? diskid : ""),
+			     diskid != NULL ? diskid : "", reason);
 	}
 	if (check->error == 0 && group != NULL) {
 		txn_check_coverage(check, group);
