@@ -132,6 +132,9 @@ static bool survey_is_left_behind(struct configd *configd, const char *dgid,
 	    found->config->epoch <= view->epoch) {
 		return false;
 	}
+	if (found->config->dg->fss && group_find(configd, dgid)->config == NULL) {
+		return false; /* R34: this node has waited for the newer copies, and has not run the group. */
+	}
 	for (size_t i = 0; i < found->durable_count; i++) {
 		if (found->durable[i]->nodeid == self->nodeid &&
 		    found->durable[i]->incarnation == self->incarnation) {

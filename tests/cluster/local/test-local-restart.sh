@@ -5,9 +5,11 @@
 # R34: two hosts stop in order, and the earlier one starts first. It waits for the other, and asks for no fencing.
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
 
 lab_start 2 --local-disks 2
-for node in $NODES; do
+for node in a b; do
 	check "$node starts" daemons_start "$node"
 	check "... and joins" on "$node" vxclustadm startnode
 	check "... and exports its disks" on "$node" sh -ec "vxdisk setup ${node}1 ${node}2; vxdisk export ${node}1; vxdisk export ${node}2"
