@@ -219,7 +219,7 @@
 	X(MEMORY_TWICE, 1089, EXISTS, "%s: node %s remembers several disk groups of that name: give the id (%s, %s ...)") \
 	X(MEMORY_USED, 1090, BUSY, "Disk group %s: not forgotten on node %s: %s") \
 	X(DISK_UNFIT, 1201, INVAL, "Device %s: %s (vxdisk -f setup %s overwrites it)") \
-	X(DISK_NOT_SHARED, 1202, NODISK, "Device %s of node %s: node %s, the master, does not see disk %s (a local disk needs vxdisk export)") \
+	X(DISK_NOT_SHARED, 1202, NODISK, "Device %s of node %s: node %s, the master, does not see disk %s") \
 	X(UDID_REFUSED, 1203, INVAL, "Device %s: its identity was not updated: %s") \
 	X(UDID_ORIGINAL, 1204, BUSY, "Device %s: its identity was not updated: node %s has the disk itself, as device %s") \
 	X(IMPORT_COPIES, 1205, NOGROUP, "Disk group %s: import failed: node %s sees only copies of its disks; device %s %s. " \
