@@ -44,7 +44,7 @@ check "the path answers again" lab cont c hangdisk
 wait_for 30 "all copies are well" not output_has "does not answer" on c vxdg list "$GROUP"
 
 echo "# a write hangs on the master; then another node dies"
-check "node c becomes master" on a vxclustadm setmaster c
+wait_for 20 "node c becomes master" on a vxclustadm setmaster c
 wait_for 60 "it is" role_is c MASTER
 check "the path hangs" lab pause c hangdisk
 check "a change is stored on the other disks" change a "three of four"

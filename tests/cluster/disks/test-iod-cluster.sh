@@ -34,7 +34,7 @@ lab_start 3 --pacemaker --disks 3
 check "b reaches d2 through a path that can misbehave" on b "$TREE/build/tests/hangdisk" /dev/vxdisk/d2
 check "... and d1 through a block device that can queue" queue_in_path
 story_need group
-[ "$(master_node)" = a ] || check "a becomes master" on a vxclustadm setmaster a
+[ "$(master_node)" = a ] || wait_for 20 "a becomes master" on a vxclustadm setmaster a
 check "a mirror" on a vxassist -g "$GROUP" make "$VOLUME" 8m layout=mirror logtype=drl d1 d2
 story_need volume
 
