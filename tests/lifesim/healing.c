@@ -14,14 +14,34 @@ static bool disk_is_healthy(const struct san_disk *disk)
 	return disk_is_usable(disk) && disk->refuses_writes == 0 && disk->bad_offset == 0;
 }
 
-static bool group_has_empty_disk(const Vx__Config *config, size_t site)
+/* The mirrors of a volume on local disks stay on different hosts, and so do its logs. */
+static bool host_has_sibling(const Vx__Config *config, const struct host *host,
+			     const Vx__Plex *plex)
 {
+	for (size_t i = 0; host != NULL && i < config->n_sd; i++) {
+		const Vx__Plex *other = config_plex_rid(config, config->sd[i]->plex_rid);
+		const struct san_disk *disk =
+			san_disk_with_id(config_dm_rid(config, config->sd[i]->dm_rid)->diskid);
+
+		if (other != NULL && other != plex && other->vol_rid == plex->vol_rid &&
+		    other->is_log == plex->is_log && disk != NULL && disk->host == host) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool group_has_spare_for(const Vx__Config *config, const Vx__Plex *plex)
+{
+	const size_t site = site_of_plex(config, plex);
+
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const Vx__Dm *dm = config->dm[i];
+		const struct san_disk *disk = san_disk_with_id(dm->diskid);
 		bool usable = !dm->reserve && !dm->nohotuse && !dm->failing &&
 			      site_of_disk(config, dm) == site &&
-			      dm->pub_len * VX_SECTOR >= DISK_BYTES / 2 &&
-			      disk_is_healthy(san_disk_with_id(dm->diskid));
+			      dm->pub_len * VX_SECTOR >= DISK_BYTES / 2 && disk_is_healthy(disk) &&
+			      !host_has_sibling(config, disk->host, plex);
 
 		for (size_t k = 0; k < config->n_sd; k++) {
 			usable &= config->sd[k]->dm_rid != dm->rid;
@@ -101,7 +121,7 @@ static bool plex_can_return(const Vx__Config *config, const Vx__Plex *plex)
 	}
 	return (plex->is_log || !plex->snapshot) && plex->replaces == 0 && plex->moves_for == 0 &&
 	       !plex->leaves && !setting_is_off("hot_relocation") &&
-	       !exempts(NO_SPARE, !group_has_empty_disk(config, site_of_plex(config, plex)));
+	       !exempts(NO_SPARE, !group_has_spare_for(config, plex));
 }
 
 const Vx__Plex *healing_find_due(const Vx__Config *config)
