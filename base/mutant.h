@@ -284,6 +284,8 @@
 	X(V189_DOUBT, "a write that was sent does not fail before the host has cut its connection") \
 	X(V189_REPLACE, "a new connection is served only after the I/O of the old one has ended") \
 	X(V191_DURABLE, "a write is durable if all plexes are on other hosts") \
+	X(V191_REMOVAL, "a volume on local disks is flushed before it gives up a mirror") \
+	X(V191_REATTACH, "a flush reports lost writes even after the node's own plex is attached again") \
 	X(V191_FLUSH, "a flush fails if the only host with a write that was not flushed has restarted") \
 	X(V192_LOGS, "the logs of a volume lie on the hosts of its mirrors") \
 	X(V193_HOLD, "the log keeps a write for longer than the loss of a node goes unnoticed") \
@@ -347,6 +349,7 @@
 	X(V146_MAJORITY, "a forced import keeps the links only if it has read a majority of the copies") \
 	X(V93_FORCE, "-f does not overwrite or remove the last accessible copy") \
 	X(V143_COPY, "a cache grows while one of its plexes is being attached or moved") \
+	X(V143_FAILING, "a cache grows on its failing disk if no other disk may take it") \
 	X(V143_MISSING, "a detached plex grows on its missing disk") \
 	X(V143_SITE, "a new volume gets its mirror at a missing site later") \
 	X(V141_STORE, "an implicit cache or a map volume gets the mirrors of its owner") \

@@ -28,6 +28,10 @@ static void host_on_process_end(struct process *process)
 	network_drop(process);
 	san_drop(process);
 	corosync_drop(process);
+	if (strcmp(process->name, "vxclustd") ==
+	    0) { /* The node leaves, and its volumes are removed. */
+		local_on_loss(process->host);
+	}
 	if (strcmp(process->name, "vxiod") == 0) {
 		local_on_loss(process->host);
 		while (process_find(process->host, "application") != NULL) {

@@ -150,9 +150,12 @@ static bool obstacle_exists(const Vx__Config *config, const Vx__Vol *vol)
 	}
 	for (size_t i = 0; i < config->n_plex; i++) {
 		const Vx__Plex *plex = config->plex[i];
-		const bool is_in_way = plex->kstate != VX__KSTATE__KS_ENABLED ||
-				       (!plex->is_log && plex_role(plex) != PLEX_IS_MIRROR) ||
-				       plex->unreadable[0] != '\0';
+		const bool is_in_way =
+			plex->kstate != VX__KSTATE__KS_ENABLED ||
+			(!plex->is_log && plex_role(plex) != PLEX_IS_MIRROR) ||
+			plex->unreadable[0] != '\0' ||
+			(strstr(obstacle, "another length") != NULL && plex->vol_rid != 0 &&
+			 plex->len != config_vol_rid(config, plex->vol_rid)->len);
 
 		if (plex->vol_rid != 0 && is_in_way && text_list_has(obstacle, plex->name)) {
 			return true;

@@ -17,6 +17,8 @@ void vio_use(struct vio *vio);
 void vio_unuse(struct vio *vio);
 /* Registers its disks with the ring. It is drained. */
 void vio_set_conf(struct vio *vio, const struct volconf *conf);
+/* V191: returns true if each plex lies on a host that has left since a write that was not flushed. */
+bool vio_has_lost_cache(const struct vio *vio);
 /* Whose buffer it works in: its own, or that of the request of which it is a part (V53). */
 struct io_request *io_buffer_owner(struct io_request *request);
 bool io_buffer_is_last(const struct io_request *request);

@@ -190,23 +190,20 @@ static void cache_note_write(const struct io_request *request)
 	}
 }
 
-/* V191: returns false if each plex lies on a host that has left since a write that was not flushed. */
+/* V191: returns false if the flush must report that writes may be lost. */
 static bool cache_note_flush(const struct io_request *request)
 {
 	struct vio *vio = request->vio;
-	const struct volconf *conf = vio->conf;
-	uint32_t sound = bits_lowest(conf->plexes);
 
 	if (vio->cached_us == 0) {
 		return true;
 	}
-	for (uint32_t i = 0; i < conf->disks; i++) {
-		if (conf->disk[i]->remote != NULL && conf->disk[i]->remote->left_ms * 1000 > vio->cached_us) {
-			sound &= ~volconf_plexes_on(conf, i);
-		}
-	}
+
+	const bool is_lost = vio_has_lost_cache(vio);
+
+	vio->owes_flush_error = false;
 	vio->cached_us = vio->cached_writes == request->cached_writes ? 0 : vio->lane->now_us;
-	return sound != 0 || LIFE_MUTANT(V191_FLUSH);
+	return !is_lost || LIFE_MUTANT(V191_FLUSH);
 }
 
 static void io_written(struct io_request *request)

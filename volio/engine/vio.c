@@ -6,7 +6,9 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "base/bits.h"
 #include "base/mutant.h"
+#include "volio/config/disk_transfer.h"
 #include "volio/engine/engine.h"
 
 int vio_create(struct lane *lane, const struct volconf *conf, uint32_t hold, void *owner,
@@ -65,15 +67,29 @@ static void vio_each_disk(struct vio *vio, const struct volconf *conf, void (*fn
 	}
 }
 
+bool vio_has_lost_cache(const struct vio *vio)
+{
+	const struct volconf *conf = vio->conf;
+	uint32_t sound = bits_lowest(conf->plexes);
+
+	for (uint32_t i = 0; i < conf->disks; i++) {
+		if (conf->disk[i]->remote != NULL && conf->disk[i]->remote->left_ms * 1000 > vio->cached_us) {
+			sound &= ~volconf_plexes_on(conf, i);
+		}
+	}
+	return vio->cached_us != 0 && (sound == 0 || vio->owes_flush_error);
+}
+
 void vio_set_conf(struct vio *vio, const struct volconf *conf)
 {
 	vio_each_disk(vio, conf, ring_file_get);
 	vio_each_disk(vio, vio->conf, ring_file_put);
-	vio->conf = conf;
-	vio->late_until_us = 0;
 	if (conf->plexes > vio->conf->plexes && vio->cached_us != 0) { /* V191: the new plex was flushed. */
+		vio->owes_flush_error = vio_has_lost_cache(vio) && !LIFE_MUTANT(V191_REATTACH);
 		vio->cached_us = vio->lane->now_us;
 	}
+	vio->conf = conf;
+	vio->late_until_us = 0;
 }
 
 void vio_run_attach(struct lane_call *call)

@@ -163,6 +163,7 @@ struct vio {
 	uint32_t unflushed_ticks;
 	uint32_t cached_writes; /* V191: counts those that were not durable, */
 	uint64_t cached_us;	/* ... of which a flush has covered all before this time; 0: all */
+	bool owes_flush_error;	/* ... and some were lost before another plex was attached */
 	atomic_bool read_only; /* by the activation of its group; set by the main thread */
 	atomic_bool block_writes_through; /* V182: its block device may get no flushes; set by the main thread */
 	uint64_t submitted; /* requests until now */

@@ -161,6 +161,8 @@ void volume_save(struct volume *volume, struct gather *gather)
 	if (volume->conf->logs > 0 && volume->maps_ready && !volume->reading) {
 		volume->is_saved = true;
 		volume_clean_by(volume, vio_run_clean, volume_saved, gather);
+	} else if (volume->conf->is_fss && volume->conf->logs == 0) { /* V191: it is only flushed. */
+		volume_clean_by(volume, vio_run_clean, volume_saved, gather);
 	}
 }
 

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/format/map_size.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -54,6 +55,21 @@ static bool volume_needs_saving(const Vx__Config *before, const Vx__Config *afte
 					      is->snapshot_since != was->snapshot_since || volume_begins_fill(before, after, is));
 }
 
+/* V191: that mirror may be the only one whose cache does not go with another host. */
+static bool volume_gives_up_mirror(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *was)
+{
+	for (size_t i = 0; before->dg->fss && i < before->n_plex && !LIFE_MUTANT(V191_REMOVAL); i++) {
+		if (plex_is_current(was, before->plex[i])) {
+			const Vx__Plex *plex = config_plex_rid(after, before->plex[i]->rid);
+
+			if (plex == NULL || plex->vol_rid != was->rid) {
+				return config_vol_rid(after, was->rid) != NULL;
+			}
+		}
+	}
+	return false;
+}
+
 /* V162: new logs take the place of its logs, and know nothing of differences between its mirrors. */
 static bool volume_is_converted(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *was)
 {
@@ -78,7 +94,7 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 		if (was != NULL && (snapshot_mirrors_are_restored(before, after, was) || volume_is_converted(before, after, was))) {
 			PROTO_ADD(suspend->split_rid, suspend->n_split_rid, was->rid);
 		}
-		if (was != NULL && volume_needs_saving(before, after, was, is)) {
+		if (was != NULL && (volume_needs_saving(before, after, was, is) || volume_gives_up_mirror(before, after, was))) {
 			PROTO_ADD(suspend->saved_rid, suspend->n_saved_rid, was->rid);
 		}
 		if (was == NULL || is == NULL) {

@@ -111,26 +111,38 @@ static void column_add(struct plan_work *work, const Vx__Plex *plex, uint32_t co
 	}
 }
 
-/* V143: nothing is written to a detached plex, so it may also get space on disks that are missing. */
+/* V143: nothing is written to a detached plex, and a cache that cannot grow loses its snapshots. */
+static bool disk_is_last_resort(const struct plan_work *work, const Vx__Plex *plex, const Vx__Dm *dm)
+{
+	const bool is_missing = plan_disk_by_id(work, dm->diskid) == NULL;
+
+	if (dm->spare || dm->reserve || dm->removed) {
+		return false;
+	}
+	if (plex->kstate == VX__KSTATE__KS_DETACHED) {
+		return (dm->failing || is_missing) && !LIFE_MUTANT(V143_MISSING);
+	}
+	return dm->failing && !is_missing && plex_uses_disk(work->after, plex, dm) &&
+	       volume_is_cache(volume_whole(work->after, plex_volume(work->after, plex))) && !LIFE_MUTANT(V143_FAILING);
+}
+
 static int column_place(const struct plan_work *work, struct allocate_more want, struct allocate_column *out_place,
 			char *out_reason)
 {
 	int error = allocate_more(work->after, &want, out_place, out_reason);
+	const size_t ordinary = want.disk_count;
 	uint64_t disk[VX_DISKS_MAX];
 
-	if (error == 0 || want.plex->kstate != VX__KSTATE__KS_DETACHED || work->env == NULL || work->request->n_operand > 2 ||
-	    LIFE_MUTANT(V143_MISSING)) {
+	if (error == 0 || work->env == NULL || work->request->n_operand > 2) {
 		return error;
 	}
 	want.disk = memcpy(disk, want.disk, want.disk_count * sizeof(*disk));
-	for (size_t i = 0; i < work->after->n_dm; i++) {
-		const Vx__Dm *dm = work->after->dm[i];
-
-		if (!dm->spare && !dm->reserve && !dm->removed && (dm->failing || plan_disk_by_id(work, dm->diskid) == NULL)) {
+	for_each_disk (dm, work->after) {
+		if (disk_is_last_resort(work, want.plex, dm)) {
 			disk[want.disk_count++] = dm->rid;
 		}
 	}
-	return allocate_more(work->after, &want, out_place, out_reason);
+	return want.disk_count > ordinary ? allocate_more(work->after, &want, out_place, out_reason) : error;
 }
 
 static int column_grow(struct plan_work *work, const Vx__Plex *plex, uint32_t column,
