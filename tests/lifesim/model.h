@@ -43,6 +43,7 @@ struct model_volume {
 	bool is_away;		   /* It has been split off, and must return. */
 	unsigned __int128 writers; /* a bit for itself and each volume whose data it has got */
 	const struct model_volume *restore_from;
+	uint64_t fails_fast_until_us; /* V55: after a failure vxiod queues nothing for a while. */
 	struct model_block block[MODEL_BLOCKS_MAX];
 };
 
