@@ -118,14 +118,18 @@ static void range_succeed(const struct access *range, uint32_t stamp, const uint
 static void range_check_wait(struct model_volume *volume, uint64_t began_us, int error)
 {
 	const uint32_t others = ~(1u << FAULT_outage | 1u << FAULT_interrupt | 1u << FAULT_clock);
+	/* An origin and its snapshots use the same volumes. */
+	struct model_volume *origin =
+		(volume->vol->link != NULL ? model_find(volume->vol->link->source_rid) : NULL)
+			?: volume;
 	/* A request can wait for so long that a fault at its beginning is no longer recent. */
 	const bool is_mixed = faults_lately(others) ||
 			      faults_since(others, began_us > CALM_US ? began_us - CALM_US : 0) ||
-			      world.now_us < volume->fails_fast_until_us;
+			      world.now_us < origin->fails_fast_until_us;
 
 	evaluates(WAIT, !is_mixed);
 	if (error == -EIO && is_mixed) {
-		volume->fails_fast_until_us = world.now_us + VX_OUTAGE_AFTER_MS * UINT64_C(1000);
+		origin->fails_fast_until_us = world.now_us + VX_OUTAGE_AFTER_MS * UINT64_C(1000);
 	}
 	if (error == -EIO &&
 	    !exempts(MIXED_OUTAGE, is_mixed || !damage_spares_link(volume->records, volume->vol)) &&

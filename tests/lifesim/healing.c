@@ -2,7 +2,10 @@
 /* What vxconfigd must repair by itself. */
 #include "tests/lifesim/healing.h"
 
+#include <string.h>
+
 #include "tests/lifesim/copies.h"
+#include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/tally.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
@@ -20,11 +23,10 @@ static bool host_has_sibling(const Vx__Config *config, const struct host *host,
 {
 	for (size_t i = 0; host != NULL && i < config->n_sd; i++) {
 		const Vx__Plex *other = config_plex_rid(config, config->sd[i]->plex_rid);
-		const struct san_disk *disk =
-			san_disk_with_id(config_dm_rid(config, config->sd[i]->dm_rid)->diskid);
+		const Vx__Dm *dm = config_dm_rid(config, config->sd[i]->dm_rid);
 
 		if (other != NULL && other != plex && other->vol_rid == plex->vol_rid &&
-		    other->is_log == plex->is_log && disk != NULL && disk->host == host) {
+		    other->is_log == plex->is_log && strcmp(dm->host, host->node) == 0) {
 			return true;
 		}
 	}
