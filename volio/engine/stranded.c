@@ -2,6 +2,7 @@
 /* Requests that wait for the disks to come back. */
 #include "volio/engine/stranded.h"
 
+#include "base/mutant.h"
 #include "volio/engine/engine.h"
 
 /* then_us 0: never. */
@@ -10,15 +11,19 @@ static bool stranded_within(const struct vio *vio, uint64_t then_us, uint64_t ms
 	return then_us != 0 && vio->lane->now_us - then_us < ms * 1000;
 }
 
+/* V61: all nodes must answer about their disks */
+static bool stranded_has_outage(const struct vio *vio)
+{
+	return stranded_within(vio, vio->outage_us, VX_OUTAGE_AFTER_MS + vio->lane->stall_ms);
+}
+
 static bool stranded_may_wait(const struct io_request *request)
 {
 	const struct vio *vio = request->vio;
-	uint64_t stall_ms = vio->lane->stall_ms; /* V61: all nodes must answer about their disks */
-	bool outage = stranded_within(vio, vio->outage_us, VX_OUTAGE_AFTER_MS + stall_ms);
 
 	return !stranded_within(vio, vio->gave_up_us, VX_OUTAGE_AFTER_MS) &&
 	       stranded_within(vio, request->troubled_us,
-			       outage ? vio->outage_ms : VX_OUTAGE_DOUBT_MS + stall_ms);
+			       stranded_has_outage(vio) ? vio->outage_ms : VX_OUTAGE_DOUBT_MS + vio->lane->stall_ms);
 }
 
 static bool stranded_add(struct io_request *request)
@@ -32,6 +37,9 @@ static bool stranded_add(struct io_request *request)
 	}
 	io_note_trouble(request);
 	if (!stranded_may_wait(request)) {
+		if (!stranded_within(vio, vio->gave_up_us, VX_OUTAGE_AFTER_MS)) {
+			vio->gave_up_on_outage = stranded_has_outage(vio);
+		}
 		vio->gave_up_us = vio->lane->now_us;
 		return false;
 	}
@@ -73,5 +81,8 @@ void stranded_tick(struct vio *vio)
 void stranded_run_outage(struct lane_call *call)
 {
 	call->vio->outage_us = call->vio->lane->now_us;
+	if (!call->vio->gave_up_on_outage && !LIFE_MUTANT(V55_ANEW)) {
+		call->vio->gave_up_us = 0;
+	}
 	lane_call_end(call, 0);
 }

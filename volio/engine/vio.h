@@ -184,6 +184,7 @@ struct vio {
 	bool awaits_space; /* V62: held writes run again at the next tick */
 	uint64_t full_until_ms, space_deadline_ms;
 	uint64_t outage_us, gave_up_us; /* when they were last known to be away; one waited in vain */
+	bool gave_up_on_outage;		/* ... for the end of an outage */
 	struct range_set ranges;
 	struct vio_lease lease;
 	struct lane_call_list drains;
