@@ -85,7 +85,7 @@ void vio_set_conf(struct vio *vio, const struct volconf *conf)
 	vio_each_disk(vio, conf, ring_file_get);
 	vio_each_disk(vio, vio->conf, ring_file_put);
 	if (conf->plexes > vio->conf->plexes && vio->cached_us != 0) { /* V191: the new plex was flushed. */
-		vio->owes_flush_error = vio_has_lost_cache(vio) && !LIFE_MUTANT(V191_REATTACH);
+		vio->owes_flush_error = vio->conf->plexes > 0 && vio_has_lost_cache(vio) && !LIFE_MUTANT(V191_REATTACH);
 		vio->cached_us = vio->lane->now_us;
 	}
 	vio->conf = conf;

@@ -79,7 +79,8 @@ static void differs_tell(struct volume *volume, bool all)
 {
 	struct vio_take *take;
 
-	if (volume->leaving || volume->conf->regions == 0 || !differs_may_tell(volume)) {
+	/* The lane may have regions already, from a configuration that the main thread is about to take. */
+	if (volume->leaving || (volume->conf->regions == 0 && !volume->differs.stuck) || !differs_may_tell(volume)) {
 		return; /* in a later view, or whoever folds its slot (V16) */
 	}
 	take = calloc(1, sizeof(*take));
