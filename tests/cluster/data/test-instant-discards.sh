@@ -47,7 +47,7 @@ wait_for 20 "a discard frees space again" discard_frees_space
 check_is "the device has kept its block size" 512 "$(on_a "blockdev --getss $VOL")"
 
 echo "# a partition"
-check "it is mounted" on_a "addpart $VOL 1 2048 32768
+check "it is mounted" on_a "echo 2048,32768 | sfdisk -q --no-reread --no-tell-kernel --wipe always $VOL; partx -a $VOL
 	mknod /dev/part b \$(tr : ' ' </sys/dev/block/\$(stat -c %Hr:%Lr $VOL)/*p1/dev); mkfs.ext4 -q /dev/part; mount /dev/part /mnt"
 check "the volume has that user" output_has '^data/vol .*mounted at /mnt' lab run a vxclustadm volumes
 check "it is unmounted" on_a 'umount /mnt'
