@@ -28,8 +28,8 @@ static void host_on_process_end(struct process *process)
 	network_drop(process);
 	san_drop(process);
 	corosync_drop(process);
-	if (strcmp(process->name, "vxclustd") ==
-	    0) { /* The node leaves, and its volumes are removed. */
+	/* A node whose vxclustd ends leaves the cluster, and its volumes are removed. */
+	if (strcmp(process->name, "vxclustd") == 0) {
 		local_on_loss(process->host);
 	}
 	if (strcmp(process->name, "vxiod") == 0) {

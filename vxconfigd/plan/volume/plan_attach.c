@@ -436,12 +436,7 @@ void plex_attach_end(Vx__Config *config, Vx__Plex *plex)
 	plex_stays(plex);
 	if (replaced != NULL && replaced->vol_rid == plex->vol_rid) {
 		if (plex->relayout_of != 0) { /* V161 */
-			Vx__Vol *vol = plex_volume(config, plex);
-
-			if (strcmp(vol->prefer_plex, plex->name) == 0) {
-				proto_string_set(&vol->prefer_plex, replaced->name);
-			}
-			proto_string_set(&plex->name, replaced->name);
+			plex_rename(config, plex, replaced->name);
 		}
 		plex_dissociate(config, replaced, plex);
 		if (remove) {

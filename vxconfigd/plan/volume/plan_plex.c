@@ -334,3 +334,13 @@ int plan_detach(const Vx__Config *config, uint64_t vol_rid, uint64_t plex_rid,
 	*out_plan = plan;
 	return 0;
 }
+
+void plex_rename(Vx__Config *config, Vx__Plex *plex, const char *name)
+{
+	Vx__Vol *vol = plex_volume(config, plex);
+
+	if (vol != NULL && strcmp(vol->prefer_plex, plex->name) == 0) {
+		proto_string_set(&vol->prefer_plex, name);
+	}
+	proto_string_set(&plex->name, name);
+}

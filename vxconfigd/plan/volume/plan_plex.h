@@ -13,6 +13,8 @@
  * NULL. The volume's I/O must be quiet.
  */
 void plex_dissociate(Vx__Config *config, Vx__Plex *plex, const Vx__Plex *instead);
+/* A volume that prefers the plex still does so afterwards. */
+void plex_rename(Vx__Config *config, Vx__Plex *plex, const char *name);
 /* What was to come with the end of its attach (vxplex mv, cp) is not wanted any more. */
 void plex_stays(Vx__Plex *plex);
 /* A new attach of the plex begins, by this event. */

@@ -6,6 +6,7 @@
 
 #include "base/proto.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/plan/volume/plan_plex.h"
 
 static void name_follow(char **field, const char *old_name, const char *new_name)
 {
@@ -22,16 +23,6 @@ static void rename_volume(struct plan_work *work, Vx__Vol *vol, const char *name
 	}
 	proto_string_set(&vol->name, name);
 	plan_quiesce(work, vol->rid);
-}
-
-static void rename_plex(struct plan_work *work, Vx__Plex *plex, const char *name)
-{
-	Vx__Vol *vol = plex_volume(work->after, plex);
-
-	if (vol != NULL) {
-		name_follow(&vol->prefer_plex, plex->name, name);
-	}
-	proto_string_set(&plex->name, name);
 }
 
 static int rename_disk(struct plan_work *work, Vx__Dm *dm, const char *name)
@@ -77,7 +68,7 @@ int plan_rename(struct plan_work *work)
 	if (vol != NULL) {
 		rename_volume(work, vol, name);
 	} else if (plex != NULL) {
-		rename_plex(work, plex, name);
+		plex_rename(work->after, plex, name);
 	} else if (sd != NULL) {
 		proto_string_set(&sd->name, name);
 	} else if (dm != NULL) {
