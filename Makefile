@@ -8,6 +8,7 @@
 #   SAN=address,undefined  build with sanitizers, in build-san/
 #   FAULTS=1               build daemons that a test can stop at fault points, in build-faults/
 #   PROTOCOL_MAX=23        build programs that stop at an older cluster protocol, in build-p23/
+#   VXHA_CACHE=DIR         keep objects, lint results and released builds there, not in ~/.cache/vxha; empty for no cache
 #
 # The targets, by the file that has them:
 #
@@ -46,7 +47,8 @@ SNMP_LIBS := $(shell pkg-config --libs netsnmp-agent 2>/dev/null)
 
 WARN := -Wall -Wextra -Wconversion -Wno-sign-conversion -Wshadow -Wswitch-enum -Wmissing-prototypes \
 	-Wstrict-prototypes -Wpointer-arith -Wundef -Wformat=2 -Wno-format-nonliteral -Wvla
-CFLAGS ?= -O2 -g
+# Line numbers are enough for a backtrace, and they compile and link faster. CI uses the same flags, and so the same cache.
+CFLAGS ?= -O2 -g1
 override CFLAGS += -std=gnu11 -D_GNU_SOURCE -fno-strict-aliasing -pthread $(WARN) $(if $(WERROR),-Werror) \
 	$(if $(SAN),-fsanitize=$(SAN) -fno-omit-frame-pointer)
 CPPFLAGS += -I. -isystem $(PLAIN)/schema $(PKG_CFLAGS) -DVXHA_VERSION='"$(VERSION)"'
@@ -55,8 +57,13 @@ ifneq ($(SAN),)
 # With gcc's shared ones UBSan ignores log_path, and a daemon has no standard error.
 LDFLAGS += $(if $(findstring clang,$(CC)),,-static-libasan -static-libubsan)
 endif
-VERSION := 0.4.0
+VERSION := 0.5.0
 export PATH := $(PATH):/usr/sbin:/sbin
+
+# With ccache installed, all clones share their objects. So no object names the directory of its clone.
+export VXHA_CACHE := $(shell $(if $(filter-out undefined,$(origin VXHA_CACHE)),VXHA_CACHE='$(VXHA_CACHE)') tests/cache-directory)
+CCACHE := $(if $(VXHA_CACHE),$(shell command -v ccache))
+COMPILE = $(if $(CCACHE),CCACHE_DIR='$(VXHA_CACHE)/objects' CCACHE_BASEDIR='$(CURDIR)' $(CCACHE) $(CC) -fdebug-prefix-map='$(CURDIR)'=.,$(CC))
 
 comma := ,
 Q := $(if $(V),,@)
@@ -119,16 +126,16 @@ $(PB): base/vxha.proto $(PLAIN)/schema/compiler
 
 $(PLAIN)/schema/vxha.pb-c.o: $(PB)
 	$(call say,CC,$<)
-	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) -w -c -o $@ $<
+	$(Q)$(COMPILE) $(CPPFLAGS) $(CFLAGS) -w -c -o $@ $<
 
 $(PLAIN)/obj/%.o: %.c $(PB)
 	$(call say,CC,$<)
-	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -MMD -MP -c -o $@ $<
+	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -MMD -MP -c -o $@ $<
 
 ifneq ($(B),$(PLAIN))
 $(B)/obj/%.o: %.c $(PB)
 	$(call say,CC,$< ($(B)))
-	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) $(VARIANT_FLAGS) -MMD -MP -c -o $@ $<
+	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) $(VARIANT_FLAGS) -MMD -MP -c -o $@ $<
 endif
 
 define library

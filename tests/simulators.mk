@@ -61,7 +61,7 @@ SIM_SRC := $(wildcard tests/sim/sim_*.c cpg/membership/*.c) tests/sim/runner.c c
 SIM_FAST := $(if $(SAN)$(findstring clang,$(CC)),,-O3 -flto=auto)
 $(B)/sim/%.o: %.c $(PB)
 	$(call say,CC,$< (sim))
-	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) $(SIM_FAST) -DVX_SMALL -MMD -MP -c -o $@ $<
+	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) $(SIM_FAST) -DVX_SMALL -MMD -MP -c -o $@ $<
 $(B)/tests/vxsim: $(SIM_SRC:%.c=$(B)/sim/%.o) $(L)/libbase.a
 	$(call link,$(SIM_FAST) $(if $(SAN),,-lmimalloc))
 $(B)/tests/vxrivals: $(call obj,tests/sim/rivals.c) $(NEED_vxconfigd)
@@ -70,7 +70,7 @@ $(B)/tests/vxrivals: $(call obj,tests/sim/rivals.c) $(NEED_vxconfigd)
 # The same with the mutations of base/mutant.h, which no released program has.
 $(B)/mutants/%.o: %.c $(PB)
 	$(call say,CC,$< (mutants))
-	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -DVX_SMALL -DVX_MUTANTS -MMD -MP -c -o $@ $<
+	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -DVX_SMALL -DVX_MUTANTS -MMD -MP -c -o $@ $<
 $(B)/tests/vxsim-mutants: $(SIM_SRC:%.c=$(B)/mutants/%.o) $(L)/libbase.a
 	$(call link)
 
@@ -80,7 +80,7 @@ DSIM_SRC := $(wildcard tests/datasim/*.c) tests/sim/runner.c base/format/drl_siz
 DSIM_WRAP := map_grain_len mmap munmap madvise eventfd write close pread pwrite fdatasync qb_log_callsite_get2 qb_log_real_
 $(B)/datasim/%.o: %.c $(PB)
 	$(call say,CC,$< (datasim))
-	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -DVX_SMALL_DATA -DVX_MUTANTS -MMD -MP -c -o $@ $<
+	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -DVX_SMALL_DATA -DVX_MUTANTS -MMD -MP -c -o $@ $<
 $(B)/datasim/libvolio.a: $(LIB_volio:%.c=$(B)/datasim/%.o)
 	$(call say,AR,$@)
 	$(Q)rm -f $@ && ar rcs $@ $^
@@ -98,7 +98,7 @@ LIFE_WRAP := open close pread pwrite pwritev2 fallocate fdatasync fsync eventfd 
 	glob sem_wait sem_post
 $(B)/lifesim/%.o: %.c $(PB)
 	$(call say,CC,$< (lifesim))
-	$(Q)mkdir -p $(@D) && $(CC) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -DVX_MUTANTS -MMD -MP -c -o $@ $<
+	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -DVX_MUTANTS -MMD -MP -c -o $@ $<
 	$(if $(filter $<,$(LIFE_MAINS)),$(Q)objcopy --redefine-sym main=$(notdir $*)_main $@)
 # vxiod and vxconfigd each have a function of this name.
 $(B)/lifesim/libvolio.a: $(L)/libvolio.a
