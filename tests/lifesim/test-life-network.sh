@@ -3,6 +3,7 @@
 # test: tier=ci lab=none seconds=25 cpu=25 needs=simulators priority=idle
 #
 # Seeds of the life simulator with local disks, and with I/O shipping. No other seed has these features.
+# Rules: T29, V189, V191, V194.
 set -u
 simulator=$(dirname "$0")/../../build${SAN:+-san}/tests/vxlifesim
 

@@ -8,6 +8,7 @@
 #
 #	group db:	pgbench -> PostgreSQL -> XFS -> data/db
 #	group files:	soak-writer -> ext4 with -o discard -> data/files
+# Rules: R12, V9, V44, V77, V185.
 # shellcheck disable=SC2016,SC2046,SC2086 # the nodes expand these, and lists are split on purpose
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../lab/testlib.sh"

@@ -10,6 +10,7 @@
 # with vmlinuz and lib/modules.
 #
 # The guest runs from an initramfs with BusyBox, the staged programs, the shipped vxha.conf and the host's libraries.
+# Rules: V9, V47, V70, V71, V77.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/packages/checks.sh

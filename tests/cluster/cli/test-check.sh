@@ -4,6 +4,7 @@
 #
 # vxdctl check on two nodes with real Corosync, Pacemaker and a quorum device: before vxha runs, on a
 # fit cluster, with mistakes in each part, while daemons hang, and after the cluster was stopped.
+# Rules: R26.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

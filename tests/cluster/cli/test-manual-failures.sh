@@ -7,6 +7,7 @@
 # Nodes b and c both rejoin before a fencing fails, so that node a is the senior member and coordinates.
 #
 #	a (master), b, c with Pacemaker		data: d1 d2 with the mirrors and logs of vol1, and d3
+# Rules: R6, V55, V174, D25, D32.
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/lab/pagelib.sh

@@ -7,6 +7,7 @@
 # In the last page a node that corosync.conf did not list joins, and uses the volume.
 #
 #	a (master), b, c with Pacemaker; d is a spare machine		data: d1 d2 with the mirrors of vol1, and d3
+# Rules: R6, R12, R22, T22, V6.
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/lab/pagelib.sh

@@ -5,6 +5,7 @@
 # The manual's pages about sites and large volumes are typed as they stand, and the commands print what the pages show.
 #
 #	a (master), b, c with Pacemaker		lun1 to lun6
+# Rules: V121, V151, V153, V154, V176.
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/lab/pagelib.sh

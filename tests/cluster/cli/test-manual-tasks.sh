@@ -5,6 +5,7 @@
 # The manual's pages about everyday work are typed as they stand, and the commands print what the pages show.
 #
 #	a (master), b, c with Pacemaker		lun1 to lun6
+# Rules: T25, V82, V85, V161, D37.
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/lab/pagelib.sh

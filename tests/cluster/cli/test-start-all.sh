@@ -6,6 +6,7 @@
 # told with the node and the disk; Pacemaker's resource is there on all nodes, degraded, until vol1 is started.
 #
 #	vol1: d2 only     vol2: d1 and d3     vol3: d1     d2 fails on one node that is no master
+# Rules: T2, V79.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

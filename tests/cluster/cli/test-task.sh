@@ -4,6 +4,7 @@
 #
 # vxtask while a node does not answer: an attach that ends while vxtask waits for that node is not shown as running, and who is
 # waited for has a name.
+# Rules: V20.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

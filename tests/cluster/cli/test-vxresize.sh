@@ -5,6 +5,7 @@
 # vxresize changes a volume and its file system together, and a refusal changes neither.
 #
 #	a, b without Pacemaker		data/ext: ext4, data/xfs: XFS, both mirrored and with block=on
+# Rules: V33, V46, V56.
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh

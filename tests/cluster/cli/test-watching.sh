@@ -8,6 +8,7 @@
 #	a (the five readers) --+
 #	b ---------------------+-- d1 d2 d3: the group data, with vol1 mirrored on d1 and d2
 #	c ---------------------+
+# Rules: V58, V77, V79.
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh

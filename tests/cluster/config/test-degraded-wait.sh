@@ -6,6 +6,7 @@
 # The resource has two monitors: Pacemaker has room for only one result that it did not expect.
 #
 #	a, b: vxdg-data     vol1: d1 and d2, with the second plex detached
+# Rules: V79.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

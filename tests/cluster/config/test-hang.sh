@@ -6,6 +6,7 @@
 # says at its end is the truth.
 #
 #	master: takes the changes     slave: where they are typed     third: the other slave
+# Rules: R16, T2, T6, T11.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

@@ -7,6 +7,7 @@
 # the group is imported by force: every node reads what the master read.
 #
 #	data	d5 ... d9: the copies	d1 ... d4, d10 ... d40: data only
+# Rules: D12, D23.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

@@ -8,6 +8,7 @@
 # In tests/lifesim/scripts/cases/attach-blackout.life all nodes lose power during an attach.
 #
 #	data	d1 d2: plexes of vol1	d3 d1: its logs		d4 d5: what is added
+# Rules: V7, V25, V31, V32, V43.
 # shellcheck disable=SC2046  # lists of nodes are split on purpose
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh

@@ -4,6 +4,7 @@
 #
 # A file system on a volume, through a loop device as one needs it for a mount: a node writes files, each with fsync, and
 # loses power in the middle. Another node mounts it: every file that was on stable storage is there, and fsck finds nothing.
+# Rules: V6, V15.
 # shellcheck disable=SC2046  # lists of nodes are split on purpose
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh

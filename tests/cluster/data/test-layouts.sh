@@ -6,6 +6,7 @@
 # the plexes are equal. What a node writes to a stripe without a mirror another one reads.
 #
 #	data	d1 d2 d3: columns of vol1-01	d4 d5 d6: columns of vol1-02	d7 and one of them: its logs
+# Rules: V1, V6, V10, V15, V50.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

@@ -10,6 +10,7 @@
 #	test-maintenance.sh				two rounds of one seed
 #	test-maintenance.sh LAYOUT SEED ROUNDS		LAYOUT is a mirrored one of accidentlib.sh. Eight rounds run each
 #							operation once. OPERATIONS="evacuate ..." chooses among them.
+# Rules: V77, V82, V84, V85.
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh

@@ -7,6 +7,7 @@
 # there is never touched.
 #
 #	all changes are typed on a; the obstacles are on b or c
+# Rules: T2, V56.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

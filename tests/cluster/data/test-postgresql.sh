@@ -7,6 +7,7 @@
 # is not root passes fio's verification on a volume that belongs to that user.
 #
 #	a, b, c with Pacemaker: pgbench -> PostgreSQL -> XFS -> /dev/vx/dsk/data/db (exclusive) -> two disks
+# Rules: V6, V33, V46, V67, V68.
 # shellcheck disable=SC2016 # the nodes expand these
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"

@@ -6,6 +6,7 @@
 # while the new space is made equal. No acknowledged write is lost, plexes are equal, and every client sees the new length.
 #
 #	data	d1 d2: plexes of vol1	d3 d1: its logs		d4 d5: what it grows onto, and the stripe
+# Rules: V3, V33, V56.
 # shellcheck disable=SC2046  # lists of nodes are split on purpose
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh

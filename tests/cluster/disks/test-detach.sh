@@ -4,6 +4,7 @@
 #
 # A plex is detached after a write error on one node, while its logs stay; then nodes come and go. The volume goes on on
 # the other plex, and every node may join again.
+# Rules: T2, V7.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

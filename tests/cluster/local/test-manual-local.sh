@@ -3,6 +3,7 @@
 # test: tier=ci lab=own seconds=25 cpu=8
 #
 # The manual's page about clusters without a SAN is typed as it stands, on the cluster of its example.
+# Rules: V192.
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/lab/pagelib.sh

@@ -4,6 +4,7 @@
 #
 # All nodes lose power while the memory of one of them (/var/lib/vxha/groups) is damaged. The nodes boot: the one whose
 # vxconfigd cannot start says what is wrong and what to do, and stays out; the others do not wait for it.
+# Rules: D19.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

@@ -5,6 +5,7 @@
 # Eight nodes write to one mirrored volume, and lose first node f by its cable, then the master by its power.
 #
 #	a b c d e f g h with Pacemaker and Corosync's default timing; each writes every eighth block of vol1
+# Rules: R6, R8, V6, V10, V15.
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh

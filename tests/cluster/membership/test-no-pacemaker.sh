@@ -4,6 +4,7 @@
 #
 # A node is told to join by hand while its Pacemaker does not run, then while its Corosync does not: it stays out, says so by name
 # and soon. Before the others come, it would be the master, and could import no group.
+# Rules: R6.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

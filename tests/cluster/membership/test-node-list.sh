@@ -7,6 +7,7 @@
 #	- a node gets another name: its numbers and its role stay
 #	- a node list without this node's number is refused, and the node stays what it is
 #	- a node whose Corosync is gone gives up its start when the time for it is over
+# Rules: R24.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"

@@ -3,6 +3,7 @@
 #
 # The logs of release 0.1.0 are converted in use, through the loss of the master.
 # test: tier=ci lab=own seconds=35 cpu=8 needs=faults
+# Rules: V40, V117.
 RELEASE=0.1.0
 # shellcheck source=tests/cluster/upgrade/released-logs.sh
 . "$(dirname "$0")/released-logs.sh"

@@ -7,6 +7,7 @@
 #	- the cluster runs 23 until "vxdctl upgrade", which is refused as long as a node cannot
 #	- what protocol 24 brought (an import under a new name) is refused before, and works after
 #	- then a node with the older program cannot join: it says why, and so do the others; they go on
+# Rules: R21, R22.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
