@@ -60,8 +60,8 @@ stage: build ## install below build/root, which is what the nodes of a lab run
 	$(if $(SAN),+$(Q)$(again) SAN= stage)
 
 # Without the git history, the tests that need this build are skipped.
-released: ## build the releases from the git history, for the tests of upgrades
-	$(Q)tests/build-released || [ $$? = 77 ]
+released: ## build the releases from the git history, for the tests of upgrades; RELEASES chooses some
+	$(Q)tests/build-released $(RELEASES) || [ $$? = 77 ]
 
 # ---- the main targets ----
 
@@ -73,7 +73,7 @@ lab-ready:
 demo: lab-ready ## start three nodes on this machine and show the main job; KEEP=1 leaves them up, LOCAL=1 has no SAN
 	$(Q)tests/demo/demo
 
-check: ## run a test of every subject, and lint the changed files; LONG=1 runs all that CI runs
+check: ## run a test of every subject, and lint the changed files; LONG=1 runs all tests, BUDGET=600 a share of them
 	+$(Q)$(again) lab-ready TEST_PACKAGES='$(if $(LONG),@lint @integrations @browser,$(if $(shell tests/lint/changed),@lint))'
 	$(Q)tests/run
 

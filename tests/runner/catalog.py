@@ -8,22 +8,25 @@ from pathlib import Path
 LONG = bool(os.environ.get("LONG"))
 SANITIZERS = os.environ.get("SAN")
 UNIT_BUILDS = ["-san"] if SANITIZERS else ["", "-san"] if LONG else [""]
+RELEASES = ["0.4.0", "0.3.0", "0.2.0", "0.1.0"]
 
 # The arguments of make for each name that a test can need. The builds run one at a time, in this order.
 BUILDS = {
     "faults": ["SAN=", "FAULTS=1", "stage"],
     "protocol-23": ["SAN=", "PROTOCOL_MAX=23", "stage"],
-    "released": ["released"],
+    **{f"released-{version}": ["released", f"RELEASES={version}"] for version in RELEASES},
     "units": ["SAN="],
     "units-san": [f"SAN={SANITIZERS or 'address,undefined'}", "CFLAGS=-O0 -g1"],  # -O2 takes three times as long.
     "simulators": ["simulators"],
     "mutants": ["mutant-programs"],
 }
 
-HEAD_FORM = "# test: tier=check|ci lab=none|own|shared|story|alone seconds=N [cpu=N] [parts=N] [needs=BUILD] [priority=idle]"
+HEAD_FORM = ("# test: tier=check|ci lab=none|own|shared|story|alone seconds=N [cpu=N] [parts=N] [needs=BUILD[,BUILD]]"
+             " [priority=idle] [rotate=yes|no]")
+BUILD = f"(?:{'|'.join(map(re.escape, BUILDS))})"
 HEAD = re.compile(r"^# test: tier=(check|ci) lab=(none|own|shared|story|alone) seconds=([1-9]\d*)"
                   r"(?: cpu=(\d+))?(?: parts=([1-9]\d*))?"
-                  rf"(?: needs=({'|'.join(BUILDS)}))?( priority=idle)?$", re.MULTILINE)
+                  rf"(?: needs=({BUILD}(?:,{BUILD})*))?( priority=idle)?(?: rotate=(yes|no))?$", re.MULTILINE)
 DEFAULT_LOAD = 0.4  # A test without cpu= is taken to use this share of one CPU.
 
 
@@ -39,18 +42,20 @@ class Test:
     lab: str = "none"
     seconds: int = 1
     load: float = DEFAULT_LOAD
-    needs: str = None
+    needs: tuple = ()
     idle: bool = False
     target: str = None  # The build that the test needs gets this as a further argument.
     variables: dict = field(default_factory=dict)
     script: Path = None  # The head line of this file describes the test as it runs now.
     repetition: int = 0
     states_cpu: bool = False  # The load comes from the head line, and is not the default.
+    rotates: bool = False  # With a budget, it takes turns with other tests.
+    reason: str = None  # Why it is this test's turn.
 
 
 def unit_test(path, suffix):
     program = f"build{suffix}/tests/{path.stem}"
-    return Test(path.stem + suffix, ["tests/unit/run", program], needs=f"units{suffix}", target=program)
+    return Test(path.stem + suffix, ["tests/unit/run", program], needs=(f"units{suffix}",), target=program)
 
 
 def read_tests(path, arguments=()):
@@ -59,18 +64,24 @@ def read_tests(path, arguments=()):
     heads = HEAD.findall(path.read_text())
     if len(heads) != 1:
         raise CatalogError(f"{path} needs one line of this form, with a BUILD of {', '.join(BUILDS)}:\n{HEAD_FORM}")
-    tier, lab, seconds, cpu, parts, needs, idle = heads[0]
+    tier, lab, seconds, cpu, parts, needs, idle, rotate = heads[0]
     name = re.sub(r"[^\w.-]", "-", "-".join([path.stem, *arguments]))
     load = int(cpu) / int(seconds) if cpu else DEFAULT_LOAD
-    test = Test(name, [f"./{path}", *arguments], tier, lab, int(seconds), load, needs or None, bool(idle))
+    test = Test(name, [f"./{path}", *arguments], tier, lab, int(seconds), load, tuple(filter(None, needs.split(","))), bool(idle))
     test.states_cpu = bool(cpu)
     if arguments or not LONG:
         return [test]
     test.script = path
+    test.rotates = rotate == "yes" if rotate else tier == "ci"
     if not parts:
         return [test]
     return [replace(test, name=f"{name}-part{part}", variables={"PART": str(part), "PARTS": parts})
             for part in range(1, int(parts) + 1)]
+
+
+def short_form(test):
+    """The test as "make check" runs it."""
+    return replace(test, name=test.script.stem, script=None, variables={"LONG": ""})
 
 
 def repeat(tests, count):

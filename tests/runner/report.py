@@ -2,6 +2,7 @@
 """Counts the checks in the logs, prints a line for each test, and closes the run with a summary."""
 import os
 import re
+import textwrap
 import threading
 import time
 
@@ -81,6 +82,14 @@ class Report:
         with self.lock:
             self.totals[1] += count
 
+    def add_waiting(self, names):
+        """The tests that wait for their turn count as skipped."""
+        self.totals[2] += len(names)
+        if names:
+            print(f"skip - {len(names)} long tests are beyond this run's budget, and take their turn in a later run:")
+            print(textwrap.fill(" ".join(names), 130, initial_indent="     | ", subsequent_indent="     | ",
+                                break_on_hyphens=False), flush=True)
+
     def add_leaks(self, devices):
         log = LOGS / "leaks.log"
         log.write_text(f"{'not ok' if devices else 'ok'} - the run leaves no new loop device\n{' '.join(devices)}\n")
@@ -104,7 +113,7 @@ class Report:
                   *shown, sep="\n     | ", flush=True)
         return not failed
 
-    def close(self, left_out):
+    def close(self, left_out, has_budget):
         """Prints the summary. Returns True if nothing has failed."""
         print(f"\nThe slowest tests ({self.times.name} has all):")
         for outcome in sorted(self.tests, key=lambda outcome: -outcome.wall_seconds)[:SLOWEST]:
@@ -119,7 +128,7 @@ class Report:
             print(f'"make check LONG=1" also runs the {left_out} tests of the tier "ci".')
         print(f"The tests took {time.monotonic() - self.began:.0f} s.")
         minutes = (time.time() - self.run_began) / 60
-        if minutes > WARNING_MINUTES:
-            print(f"WARNING: this run took {minutes:.0f} minutes. Bring it below {WARNING_MINUTES} before you add a test.")
+        if minutes > WARNING_MINUTES and has_budget:
+            print(f"WARNING: this run took {minutes:.0f} minutes, and should take at most {WARNING_MINUTES}.")
         print("{} passed, {} failed, {} skipped".format(*self.totals), flush=True)
         return self.totals[1] == 0

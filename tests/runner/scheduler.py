@@ -17,7 +17,8 @@ from .catalog import BUILDS
 from .process import Executor
 
 CPUS = len(os.sched_getaffinity(0))
-LOAD_LIMIT = 0.65 * CPUS  # The load of a lab comes in bursts, which need the rest.
+LOAD_SHARE = 0.65  # The load of a lab comes in bursts, which need the rest.
+BUDGET_LOAD_SHARE = 0.45  # With a budget the labs are not the longest part of a run, and a lower load means fewer races.
 LAB = "tests/lab/lab"
 SHARED_LAB = "3 --pacemaker --disks 4 --size 512".split()
 SHARED_LAB_SECONDS = 240  # About so much work goes to one shared lab.
@@ -55,7 +56,7 @@ class Job:
 
     @property
     def needs(self):
-        return {test.needs for test in self.tests if test.needs}
+        return {name for test in self.tests for name in test.needs}
 
 
 def plan(tests):
@@ -68,16 +69,18 @@ def plan(tests):
     groups += [[test] for test in tests if test.lab not in ("shared", "story")]
     jobs = [Job(group) for group in groups if group]
     jobs.sort(key=lambda job: -job.seconds)
-    builds = [Job(build=name, targets=[test.target for test in tests if test.needs == name and test.target])
-              for name in BUILDS if any(test.needs == name for test in tests)]
+    builds = [Job(build=name, targets=[test.target for test in tests if name in test.needs and test.target])
+              for name in BUILDS if any(name in test.needs for test in tests)]
     return sorted(builds + jobs, key=lambda job: job.lab != "alone")
 
 
 class Scheduler:
-    def __init__(self, report, jobs, limit_seconds):
+    def __init__(self, report, jobs, limit_seconds, load_share):
         self.report = report
         self.jobs = jobs
         self.limit_seconds = limit_seconds
+        self.load_limit = load_share * CPUS
+        self.verdicts = {}  # For each test that has ended by itself: did it pass?
         self.built = {}  # For each build that has ended: did it succeed?
         self.cpu_seconds = []  # Pairs of what a head line states and what its test took.
         self.interrupted = threading.Event()
@@ -111,7 +114,7 @@ class Scheduler:
         if any(other.lab == "alone" for other in [job, *peers]):
             return not peers
         slowdown = self.slowdown()
-        return len(peers) < self.jobs and sum(other.load(slowdown) for other in peers) < LOAD_LIMIT
+        return len(peers) < self.jobs and sum(other.load(slowdown) for other in peers) < self.load_limit
 
     def slowdown(self) -> float:
         """A ratio below 1 does not count: a short run and a machine without cgroups have one on any CPU."""
@@ -124,6 +127,8 @@ class Scheduler:
         os.makedirs(shared, exist_ok=True)
         outcome = executor.run(test.name, test.command, idle=test.idle, TEST_SHARED=shared, **test.variables, **variables)
         passed = self.report.add_test(outcome)
+        if not self.interrupted.is_set():
+            self.verdicts[test.name] = passed
         if passed and test.states_cpu and not test.idle:
             self.cpu_seconds.append((test.load * test.seconds, outcome.cpu_seconds))
         return passed

@@ -7,10 +7,11 @@
 . "$(dirname "$0")/../lab/testlib.sh"
 tree=$(mktemp -d)
 mkdir -p "$tree/tests/runner" "$tree/tests/some"
-cp "$TEST_DIR/../run" "$tree/tests"
+cp "$TEST_DIR"/../{run,cache-directory} "$tree/tests"
 cp "$TEST_DIR"/../runner/*.py "$tree/tests/runner"
 cd "$tree"
-unset LONG JOBS
+unset LONG JOBS BUDGET
+export VXHA_CACHE=$tree/cache
 
 test_cleanup() {
 	rm -rf "$tree"
@@ -81,8 +82,58 @@ STATED=2 add_test half ci 'mkdir running && sleep 0.5 && rmdir running && echo "
 check "a slow machine runs fewer tests side by side" taskset -c "$(taskset -cp $$ | grep -o '[0-9]*$')" \
 	tests/run tests/some/test-{slow,half}.sh
 check "a quick run has no warning" not summary_has WARNING
-check_is "a slow run passes" '0: 1 passed, 0 failed, 0 skipped' "$(RUN_BEGAN=$((EPOCHSECONDS - 46 * 60)) run tests/some/test-long.sh)"
+check_is "a slow run passes" '0: 1 passed, 0 failed, 0 skipped' \
+	"$(RUN_BEGAN=$((EPOCHSECONDS - 46 * 60)) BUDGET=9 run tests/some/test-long.sh)"
 check "... with a warning" summary_has '^WARNING: this run took 4[67] minutes'
+
+echo "# a budget"
+ran() {	# ran BUDGET: runs the directory, and prints the names of its long tests that have run
+	: >ran
+	run --budget "$1" tests/some >status
+	sort ran | xargs
+}
+
+commit_at() {	# commit_at HOURS_AGO
+	git add -A && GIT_COMMITTER_DATE="@$((EPOCHSECONDS - $1 * 3600))" git -c user.name=test -c user.email=test@example.org commit -qm work
+}
+
+rm -r tests/some/* cache
+add_test short check 'echo "ok - it"'
+# shellcheck disable=SC2016 # the small tests expand these
+{
+	add_test forms check 'echo "${LONG:-short}" >form; echo "ok - it"' 'cpu=10 rotate=yes'
+	add_test always ci 'touch always; echo "ok - it"' 'cpu=99 rotate=no'
+	for name in a b c d e; do
+		add_test $name ci "echo $name >>ran; [ ! -e broken-$name ] && echo 'ok - rule V$((36#$name))'" cpu=10
+	done
+}
+first=$(ran 20)
+check_is "the tests beyond the budget count as skipped" 4 "$(sed 's/.*failed, //; s/ skipped//' status)"
+check "... with their names and the reason" grep -Pzq 'beyond this run.s budget.*\n.*test-[a-e]' output
+check "rotate=no runs at any cost" test -e always
+check_is "three runs give each test one turn" 'a b c d e' "$(xargs -n 1 <<<"$first $(ran 20) $(ran 20)" | sort | xargs)"
+check_is "the next run begins again" "$first" "$(ran 20)"
+while [ "$(cat form)" = 1 ]; do ran 10 >/dev/null; done
+check_is "a test of the short tier has its short form between its turns" short "$(cat form)"
+touch broken-c
+for _ in 1 2 3 4 5 6; do [ "$(ran 10)" != c ] || break; done
+check "the run that draws a broken test fails" grep '^1: .* 1 failed' status
+check_is "... and so does the next one" 'c 1:' "$(ran 10) $(cut -c1-2 status)"
+rm broken-c
+check_is "... until it is repaired" 'c 0:' "$(ran 10) $(cut -c1-2 status)"
+check "... and then the others go on" test "$(ran 10)" != c
+check "a test that is larger than the budget gets its turn" test -n "$(ran 1)$(ran 1)"
+echo broken >cache/turns.json
+check "a damaged history counts as none" output_has 'waited longest' tests/run --list --budget 20 tests/some
+
+printf '%s\n' /build /cache /output /ran /status /form /always >.gitignore
+git init -q . && commit_at 9
+echo '# a comment' >>tests/some/test-a.sh && echo 'true' >>tests/some/test-b.sh && echo 'int rule; /* V13 */' >product.c && commit_at 1
+tests/run --list --budget 50 tests/some >output
+check "a changed test runs" grep '^test-b .*it has changed' output
+check "... but not for a comment" not grep '^test-a .*it has changed' output
+check "a test that cites a changed rule comes early" grep '^test-d .*its rule has changed' output
+check "a budget needs LONG=1" output_has '^2: .*needs LONG=1' eval 'LONG= run --budget 5 tests/some'
 
 add_test headless nosuch true
 check "a test without a valid head line stops the run" output_has '^2: # test: tier=' run tests/some

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=none seconds=25 cpu=25 needs=mutants priority=idle
+# test: tier=ci lab=none seconds=25 cpu=25 needs=mutants priority=idle rotate=no
 #
 # A simulator notices each mutation of base/mutant.h, unless that file says why none can.
 #

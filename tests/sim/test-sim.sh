@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=none seconds=60 cpu=60 parts=2 needs=simulators priority=idle
+# test: tier=check lab=none seconds=60 cpu=60 parts=2 needs=simulators priority=idle rotate=yes
 #
 # The simulators of the cluster protocols. LONG=1 runs ten times the seeds.
 set -eu

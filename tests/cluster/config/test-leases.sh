@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=50 cpu=5 needs=released
+# test: tier=ci lab=own seconds=50 cpu=5 needs=released-0.2.0
 #
 # One owner of a private group (T22 to T24, D43, D44, V96): with a new name, beside its clone, through an outage (V55),
 # and beside a host of release 0.2.0.

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # The new program takes over from a cluster of release 0.3.0 that lost power.
-# test: tier=ci lab=own seconds=140 cpu=35 needs=released
+# test: tier=ci lab=own seconds=140 cpu=35 needs=released-0.3.0
 # Rules: V15, V28, D26.
 RELEASE=0.3.0
 # shellcheck source=tests/cluster/upgrade/released-cold.sh

@@ -3,7 +3,7 @@
 #
 # The README of release 0.1.0 works as typed with today's programs. It sets no compatibility level, so that is 1.
 # The test of that commit types it.
-# test: tier=ci lab=own seconds=27 cpu=10 needs=released
+# test: tier=ci lab=own seconds=27 cpu=10
 . "$(dirname "$0")/../../lab/testlib.sh"
 
 released() {

@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Chooses the long tests whose turn it is, within a budget of CPU seconds. tests/README.md has the order."""
+import hashlib
+from dataclasses import dataclass, replace
+
+from . import catalog
+from .changes import RULE
+from .history import Turn
+
+COMPATIBILITY = ("base/vxha.proto", "vxconfigd/format/")
+ROLLING_UPGRADE = "test-released-rolling-"
+
+
+@dataclass
+class Choice:
+    tests: list
+    left_out: list  # The names of the scripts that wait for their turn.
+
+
+def stated_costs(tests):
+    costs = {}
+    for test in tests:
+        if test.script and test.rotates:
+            costs[str(test.script)] = costs.get(str(test.script), 0) + round(test.load * test.seconds)
+    return costs
+
+
+def latest_rolling_upgrade(scripts):
+    upgrades = [script for script in scripts if ROLLING_UPGRADE in script]
+    return sorted(upgrades, key=lambda script: [int(part) for part in script.split(ROLLING_UPGRADE)[1].split(".")[:3]])[-1:]
+
+
+def draw(costs, cited, budget, turns, changes):
+    """Returns the reason for each chosen script. costs and cited have the CPU seconds and the rules of each script."""
+    def turn(script):
+        return turns.get(script, Turn())
+
+    def take(scripts, reason, seconds):
+        """The first script of a run is taken at any cost, so that none is too large for ever."""
+        nonlocal left
+        for script in scripts:
+            if script not in chosen and (costs[script] <= min(seconds, left) or left == share):
+                chosen[script] = reason
+                seconds, left = seconds - costs[script], left - costs[script]
+
+    day = int(changes.head_time // 86400)
+    by_age = sorted(costs, key=lambda script: (turn(script).time, hashlib.sha256(f"{script} {day}".encode()).digest()))
+    untried = [script for script in by_age if turn(script).time < changes.head_time]
+    chosen = {script: "it has changed" for script in costs if script in changes.files}
+    left = share = max(budget - sum(costs[script] for script in chosen), budget / 2)
+    take([script for script in by_age if turn(script).has_failed], "it failed last time", share)
+    if any(name.startswith(COMPATIBILITY) for name in changes.files):
+        take([script for script in latest_rolling_upgrade(costs) if script in untried], "a format has changed", share)
+    take([script for script in untried if cited[script] & changes.rules], "its rule has changed", left / 2)
+    take(by_age, "it has waited longest", share)
+    return chosen
+
+
+def choose(tests, budget, turns, changes):
+    costs = stated_costs(tests)
+    cited = {str(test.script): set(RULE.findall(test.script.read_text())) for test in tests if str(test.script) in costs}
+    reasons = draw(costs, cited, budget, turns, changes)
+    choice = Choice([], [])
+    for test in tests:
+        if str(test.script) not in costs or str(test.script) in reasons:
+            choice.tests.append(replace(test, reason=reasons.get(str(test.script))))
+        elif test.script.stem not in choice.left_out:
+            choice.left_out.append(test.script.stem)
+            if test.tier == "check":
+                choice.tests.append(catalog.short_form(test))
+    return choice
