@@ -5,10 +5,9 @@
 #
 #	barrier				waits until the cluster is idle
 #	inject "what" command...	the barrier, and then a check that injects a fault
+#	inject_now "what" command...	a fault that is meant to hit work in progress, after a wait for that work
 #	mark=$(log_mark NODE LOG)	notes the end of a log before the test acts
 #	logged_after "$mark" REGEX	a condition: a later line of that log matches
-#
-# A fault that is meant to hit work in progress is a plain check, after a wait for that work.
 
 # Prints the state of each node that is on. Fails if one has work in progress, or if the members have different views.
 cluster_state() {
@@ -37,6 +36,10 @@ barrier() {
 
 inject() {
 	barrier
+	check "$@"
+}
+
+inject_now() {
 	check "$@"
 }
 

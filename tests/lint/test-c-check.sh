@@ -7,6 +7,7 @@ set -u
 top=$(cd "$(dirname "$0")/../.." && pwd)
 tree=$(mktemp -d)
 trap 'rm -rf "$tree"' EXIT
+export VXHA_CACHE=$tree/build/cache
 failed=0
 
 report() {	# report STATUS WHAT
@@ -47,7 +48,21 @@ finds "the static analyser runs" 'freed.c:8:.*clang-analyzer-unix.Malloc' base/f
 printf '#include "nowhere.h"\n' >base/broken.c
 finds "a file that does not compile fails" 'nowhere.h.*not found' base/broken.c
 new_files_are "all these files are new" base/broken.c base/freed.c base/good.c base/macro.h tests/unit/form.h
-rm base/{broken.c,freed.c,good.c,macro.h} tests/unit/form.h
+rm base/{broken.c,freed.c,macro.h} tests/unit/form.h
+
+linted() { : >build/linted && tests/lint/cached "$@" sh -c 'echo "$0" >>build/linted' >output 2>&1 && xargs <build/linted; }
+echo '#include "base/inner.h"' >base/outer.h
+echo '#define DIVISOR 2' >base/inner.h
+printf '#include "base/outer.h"\n\nint half(int n);\n\nint half(int n)\n{\n\treturn n / DIVISOR;\n}\n' >base/good.c
+[ "$(linted <<<base/good.c),$(linted <<<base/good.c),$(linted --key other <<<base/good.c)" = base/good.c,,base/good.c ]
+report $? "the cache knows a pass, but only with the same settings"
+tests/lint/c-check base/good.c >output 2>&1 && echo '#define DIVISOR 0' >base/inner.h
+finds "a change of a header's header is noticed" 'good.c:7:.*DivideZero' base/good.c
+finds "... and the cache keeps no failure" 'good.c:7:.*DivideZero' base/good.c
+linted <<<tests/cluster/disks/test-heal.sh >/dev/null && echo true >>tests/lab/barrier.sh
+[ -n "$(linted <<<tests/cluster/disks/test-heal.sh)" ]
+report $? "a script is linted again when a file that it sources has changed"
+rm base/{good.c,inner.h,outer.h}
 
 mkdir -p moved/deep other
 old=$(find . -name cursor.c -printf '%P')
