@@ -134,6 +134,9 @@
 #define VX_SIGHT_AGAIN_MS 2000	  /* another master was asked for, and may have been refused */
 #define VX_HEIR_MS 20000	  /* so long a master that follows one that is gone gives way to who sees more disks */
 #define VX_SWITCH_MS 20000	  /* a new master was asked for, and nothing has begun; + S */
+#define VX_SWITCH_WAIT_MS 60000	  /* setmaster waits so long for a transaction or a reconfiguration to end */
+#define VX_SWITCH_RETRY_MS 200	  /* ... and asks the master again at this interval */
+#define VX_SWITCH_PORT_MS 3000	  /* so long after a view, a member's vxconfigd may not have announced itself yet */
 #define VX_STEP_STALL_MS 30000	  /* a local part of a step without progress: this node aborts; + S */
 #define VX_CONFIGD_HANG_MS 8000	  /* vxconfigd hangs in a step: a new one is started */
 #define VX_CONFIGD_START_MS 1000  /* vxconfigd is started again, twice as late each time */

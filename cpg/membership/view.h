@@ -289,6 +289,8 @@ bool view_has_let_go(const struct view_core *core); /* it leaves, and its volume
 bool view_is_switching(const struct view_core *core); /* SETMASTER came, and is not done (R19) */
 /* Why the node would not be made master, as far as this one knows; NULL: it may be. */
 const char *view_switch_hindered(const struct view_core *core, uint32_t nodeid);
+/* Returns true if a switch was refused for a reason that passes by itself. The masters of all releases use these words. */
+bool view_switch_may_retry(const char *reason);
 /* Does the result of what was asked with this token still count? */
 bool view_awaits(const struct view_core *core, uint64_t token);
 uint32_t view_nodeid(const struct view_core *core);

@@ -87,6 +87,11 @@ const char *view_switch_hindered(const struct view_core *core, uint32_t nodeid)
 					    : NULL;
 }
 
+bool view_switch_may_retry(const char *reason)
+{
+	return strstr(reason, "in progress. Try again") != NULL;
+}
+
 /* This node's administrator names a new master. */
 void view_on_setmaster(struct view_core *core, uint32_t nodeid, struct view_effects *fx)
 {

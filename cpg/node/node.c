@@ -383,7 +383,7 @@ static void node_effect(struct node *node, struct view_effect *effect)
 		fx_settled(node);
 		return;
 	case FX_REFUSED:
-		node_adm_done(node, ADM_WAITS_SWITCH, -VX_E_RECONF, effect->text);
+		node_adm_switch_refused(node, effect->text);
 		return;
 	case FX_ASK_FENCE:
 		fx_ask_fence(node, effect->u.ask.nodeid, effect->u.ask.again);

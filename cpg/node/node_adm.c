@@ -229,6 +229,8 @@ void node_adm_done(struct node *node, int waits, int error, const char *reason)
 	if (waits == ADM_WAITS_SWITCH && node->switch_asked != NULL) {
 		adm_audit(node, node->switch_asked, error, reason);
 		node->switch_asked = NULL;
+		node->switch_is_paused = false;
+		loop_timer_cancel(&node->switch_timer);
 	}
 	for (int i = 0; i < NODE_ADMS; i++) {
 		struct ipc_peer *peer = node->adm[i].peer;
@@ -326,7 +328,10 @@ void node_adm_settled(struct node *node)
 	const struct view *view = view_current(node->core);
 	char reason[VX_REASON_MAX];
 
-	loop_timer_cancel(&node->switch_timer);
+	node->settled_ms = clock_ms();
+	if (node->switch_is_paused) {
+		return;
+	}
 	snprintf(reason, sizeof(reason),
 		 "another reconfiguration came in between, or node %s leaves; node %s is master",
 		 node_name(node, node->switch_to), node_name(node, view->master));
@@ -379,12 +384,57 @@ static int adm_switch_check(const struct node *node, const struct cluster_node *
 	} else if (view_member_of(view, to->nodeid)->leaving) {
 		error = -VX_E_BUSY;
 		why = "it is leaving the cluster";
-	} else if (node->switch_asked != NULL) {
-		error = -VX_E_BUSY;
-		why = "Master switching is in progress. Try again";
 	}
 	snprintf(reason, VX_REASON_MAX, "%s", why);
 	return error;
+}
+
+static bool adm_switch_is_awaited(const struct node *node)
+{
+	for (int i = 0; i < NODE_ADMS; i++) {
+		if (node->adm[i].peer != NULL && node->adm[i].waits == ADM_WAITS_SWITCH) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void adm_switch_try(void *ctx);
+
+/* A refusal that may pass ends the request only when its time is over, or its command has ended. */
+static void adm_switch_end_or_pause(struct node *node, int error, const char *reason, bool may_pass)
+{
+	if (may_pass && clock_ms() < node->switch_until_ms && adm_switch_is_awaited(node)) {
+		node->switch_is_paused = true;
+		loop_timer_set(node->loop, &node->switch_timer, VX_SWITCH_RETRY_MS, adm_switch_try, node);
+	} else {
+		node_adm_done(node, ADM_WAITS_SWITCH, error, reason);
+	}
+}
+
+void node_adm_switch_refused(struct node *node, const char *reason)
+{
+	adm_switch_end_or_pause(node, -VX_E_RECONF, reason, view_switch_may_retry(reason));
+}
+
+static void adm_switch_try(void *ctx)
+{
+	struct node *node = ctx;
+	struct view_event event = { .type = VE_SETMASTER, .master = node->switch_to };
+	char reason[VX_REASON_MAX];
+	int error = adm_switch_check(node, cluster_node_find(&node->info, node->switch_to), reason);
+
+	node->switch_is_paused = false;
+	if (!adm_switch_is_awaited(node)) {
+		node_adm_done(node, ADM_WAITS_SWITCH, -ECANCELED, "the command ended while the master was busy");
+	} else if (reason[0] != '\0') {
+		adm_switch_end_or_pause(node, error, reason,
+					error == -VX_E_NODAEMON && clock_ms() < node->settled_ms + VX_SWITCH_PORT_MS);
+	} else {
+		loop_timer_set(node->loop, &node->switch_timer, VX_SWITCH_MS + node->stall_ms,
+			       adm_on_switch_late, node);
+		node_event(node, &event);
+	}
 }
 
 /* vxconfigd asks, too, when it sees fewer disks than another member. */
@@ -408,23 +458,21 @@ static void adm_on_setmaster(struct node *node, struct ipc_peer *peer, const Vx_
 {
 	const char *name = msg->adm_setmaster->node;
 	const struct cluster_node *to = adm_node_find(node, name);
-	struct view_event event = { .type = VE_SETMASTER };
-	char reason[VX_REASON_MAX];
-	int error = adm_switch_check(node, to, reason);
 
-	if (reason[0] != '\0') {
-		adm_audit(node, adm_switch_asked(node, peer, name), error, reason);
-		adm_answer(peer, msg->cookie, error, reason);
+	if (node->switch_asked != NULL) {
+		static const char reason[] = "Master switching is in progress. Try again";
+
+		adm_audit(node, adm_switch_asked(node, peer, name), -VX_E_BUSY, reason);
+		adm_answer(peer, msg->cookie, -VX_E_BUSY, reason);
 	} else if (adm_add(node, peer, msg->cookie, ADM_WAITS_SWITCH) != NULL) {
 		node->switch_asked = adm_switch_asked(node, peer, name);
-		node->switch_to = event.master = to->nodeid;
-		loop_timer_set(node->loop, &node->switch_timer, VX_SWITCH_MS + node->stall_ms,
-			       adm_on_switch_late, node);
-		node_event(node, &event);
+		node->switch_to = to != NULL ? to->nodeid : 0;
+		node->switch_until_ms = ipc_peer_user(peer) != NULL ? 0 : clock_ms() + VX_SWITCH_WAIT_MS;
+		adm_switch_try(node);
 	}
 }
 
-/* The master may still refuse: whether a change is under way only its vxconfigd knows. */
+/* A dry run does not fail for what the real command would wait for. */
 static void adm_on_try_setmaster(struct node *node, struct ipc_peer *peer, const Vx__Ipc *msg)
 {
 	const char *name = msg->adm_try_setmaster->node;
@@ -435,7 +483,7 @@ static void adm_on_try_setmaster(struct node *node, struct ipc_peer *peer, const
 
 	if (error != 0) {
 		adm_answer(peer, msg->cookie, error, reason);
-	} else if (hindered != NULL) {
+	} else if (hindered != NULL && !view_switch_may_retry(hindered)) {
 		adm_answer(peer, msg->cookie, -VX_E_RECONF, hindered);
 	} else {
 		if (reason[0] != '\0') {

@@ -221,6 +221,9 @@ struct node {
 	struct node_adm adm[NODE_ADMS];
 	uint32_t switch_to; /* ADM_WAITS_SWITCH: who is to become master */
 	Vx__Audit *switch_asked; /* ... and who wanted that, also when nobody waits for it any more; NULL: nobody */
+	uint64_t switch_until_ms; /* Until then a busy master is asked again. 0: vxconfigd has asked, which does not wait. */
+	uint64_t settled_ms; /* when the last view was settled */
+	bool switch_is_paused; /* The master was busy, and switch_timer will ask it again. */
 	struct loop_timer adm_timer, switch_timer, end_timer;
 	int end_code;
 };
@@ -354,5 +357,6 @@ void node_adm_closed(struct node *node, const struct ipc_peer *peer);
 void node_adm_done(struct node *node, int waits, int error, const char *reason);
 /* A view runs: is it the one that a new master was asked for (R19)? */
 void node_adm_settled(struct node *node);
+void node_adm_switch_refused(struct node *node, const char *reason);
 
 #endif

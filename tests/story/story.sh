@@ -234,11 +234,7 @@ story_conf() {
 
 # The node that Pacemaker happens to start first becomes the master. Tests begin with node a, so that their runs are alike.
 choose_first_master() {
-	for _ in $(seq 60); do
-		[ "$(role_of a)" = MASTER ] && return
-		on a vxclustadm setmaster a >/dev/null 2>&1 || sleep 1
-	done
-	return 1
+	on a vxclustadm setmaster a >/dev/null
 }
 
 story_need() {

@@ -35,7 +35,7 @@ everywhere() {
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 check "d4 is set up" on a vxdisk setup d4
-[ "$(role_of b)" = SLAVE ] || wait_for 20 "a becomes master" on a vxclustadm setmaster a
+[ "$(role_of b)" = SLAVE ] || check "a becomes master" on a vxclustadm setmaster a
 wait_for 20 "b is a slave" role_is b SLAVE
 before=$(everywhere)
 for tool in $UTILITIES; do

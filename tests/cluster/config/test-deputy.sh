@@ -19,7 +19,7 @@ inject "most copies fail everywhere" fail_at_once d1 d2 d3
 check "c leaves and joins" on c sh -c 'vxclustadm stopnode && vxclustadm startnode'
 wait_for 30 "the group is disabled" group_is disabled a
 check "c has no volume" on c test ! -e "$DEVICE"
-wait_for 30 "c is made master" on a vxclustadm setmaster c
+check "c is made master" on a vxclustadm setmaster c
 
 on b sh -c "$STAMP write $DEVICE --node b --volume $VOLUME --from 0 --count 1 --rate 10 >/dev/null 2>&1 &"
 wait_for 20 "b writes" on a sh -c "! cmp -s -n 4096 $DEVICE /dev/zero"

@@ -98,7 +98,7 @@ END
 check "two-sites is loaded" load_example crm two-sites RESOURCE=app HOME_NODE=a ARBITER=c
 wait_for 60 "the arbiter leaves" settled 2 a b
 wait_for 60 "the application runs on a" application_runs_on a
-role_is a MASTER || wait_for 20 "a is made the master" on a vxclustadm setmaster a
+role_is a MASTER || check "a is made the master" on a vxclustadm setmaster a
 wait_for 30 "the master is at the eastern site" role_is a MASTER
 wait_for 60 "the mirrors are in sync" volume_synced
 check "the nodes know their sites" eval 'on a vxdctl set site=east && on b vxdctl set site=west'

@@ -137,7 +137,7 @@ lose_copy() {	# lose_copy DISK FILE: its private region is overwritten, its labe
 
 check "a disk group is made" on "$second" vxdg -s init ga g4="$D4"
 check "its copies are overwritten" lose_copy "$D4" /dev/zero
-wait_for 20 "another node becomes master" on "$first" vxclustadm setmaster "$second"
+check "another node becomes master" on "$first" vxclustadm setmaster "$second"
 wait_for 30 "the group is disabled on all nodes" all_see disabled
 refused_with() {	# refused_with CODE TEXT COMMAND...
 	local code=$1 text=$2 status=0
@@ -157,17 +157,17 @@ check "it is not destroyed by mistake" refused_with 20 "V-80-1-1037 .*-f deports
 check "nor its disk initialised" refused_with 13 "V-80-1-1017 .*vxdg -f destroy ga" on "$third" vxdisk -f setup "$D4"
 check "by force it is, with a warning" output_has "its configuration copies are left" on "$third" vxdg -f destroy ga
 wait_for 10 "no node knows it" all_see -
-wait_for 20 "the first node is master again" on "$second" vxclustadm setmaster "$first"
+check "the first node is master again" on "$second" vxclustadm setmaster "$first"
 wait_for 20 "no node knows it" all_see -
 check "its disk can be used" on "$third" sh -c "vxdisk setup $D4 && vxdg -s init ga g4=$D4"
 check "the copies of the new one are overwritten" lose_copy "$D4" /dev/urandom
-wait_for 20 "another node becomes master" on "$first" vxclustadm setmaster "$third"
+check "another node becomes master" on "$first" vxclustadm setmaster "$third"
 wait_for 30 "the group is disabled on all nodes" all_see disabled
 check "it is not deported by mistake" refused_with 20 "V-80-1-1037 .*-f deports or destroys it" on "$second" vxdg deport ga
 check "by force it is, with a warning" output_has "its configuration copies are left" on "$second" vxdg -f deport ga
 wait_for 10 "no node knows it" all_see -
 check "nor can it be imported" not on "$first" vxdg -s import ga
-wait_for 20 "the first node is master again" on "$second" vxclustadm setmaster "$first"
+check "the first node is master again" on "$second" vxclustadm setmaster "$first"
 wait_for 20 "no node knows it" all_see -
 check "its disk is set up anew by force" on "$third" vxdisk -f setup "$D4"
 
@@ -189,6 +189,6 @@ check "a change" on "$third" vxassist -g "$GROUP" make probe 1m
 check "writes it anew" copies_are "$first" "clean online" 3
 wait_for 10 "it is logged" logged "$first" "is written anew"
 check "it is overwritten again" lose_copy "$D1" /dev/urandom
-wait_for 20 "another node becomes master" on "$first" vxclustadm setmaster "$second"
+check "another node becomes master" on "$first" vxclustadm setmaster "$second"
 wait_for 20 "the take-over wrote it anew" copies_are "$second" "clean online" 3
 check "all nodes hold the same" same_everywhere

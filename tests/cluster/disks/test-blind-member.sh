@@ -47,5 +47,5 @@ check "a plex is detached" output_has "^pl +v-0[12] +.*IOFAIL" on "$blind" vxpri
 check "$blind was a member all the time" stayed "$blind"
 
 check "the disks are back" eval 'lab disk-heal $blind d1 && lab_everywhere disk-heal d2'
-wait_for 20 "a new view finds them" on "$master" vxclustadm setmaster "$blind"
+check "a new view finds them" on "$master" vxclustadm setmaster "$blind"
 wait_for 20 "d2 has its copy again" copies_online pair 2

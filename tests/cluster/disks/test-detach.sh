@@ -21,7 +21,7 @@ write_some() {
 setting auto_reattach no # vxrecover must look at the disk again by itself
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
-[ "$(master_node)" = a ] || wait_for 20 "node a becomes master" on a vxclustadm setmaster a # b refuses as a slave
+[ "$(master_node)" = a ] || check "node a becomes master" on a vxclustadm setmaster a # b refuses as a slave
 inject "the path of node b to the disk of the second plex fails" lab disk-fail b d2
 check "a write on b succeeds all the same" write_some b 0
 wait_for 20 "the plex is detached on every node" plex_is_detached vol1-02 a

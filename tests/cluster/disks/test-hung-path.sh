@@ -25,7 +25,7 @@ check "node c has a path to d3 that can hang" on c "$TREE/build/tests/hangdisk" 
 story_need group
 typed a "vxassist -g $GROUP make $VOLUME 100m layout=mirror nmirror=2 logtype=drl d1 d2"
 wait_for 20 "the device is there on all nodes" device_there
-role_is a MASTER || wait_for 20 "node a becomes master" on b vxclustadm setmaster a
+role_is a MASTER || check "node a becomes master" on b vxclustadm setmaster a
 wait_for 60 "it is" role_is a MASTER
 
 echo "# a read hangs on a slave; then another node dies and comes back"
@@ -44,7 +44,7 @@ check "the path answers again" lab cont c hangdisk
 wait_for 30 "all copies are well" not output_has "does not answer" on c vxdg list "$GROUP"
 
 echo "# a write hangs on the master; then another node dies"
-wait_for 20 "node c becomes master" on a vxclustadm setmaster c
+check "node c becomes master" on a vxclustadm setmaster c
 wait_for 60 "it is" role_is c MASTER
 check "the path hangs" lab pause c hangdisk
 check "a change is stored on the other disks" change a "three of four"
@@ -58,7 +58,7 @@ wait_for 20 "the configuration is the same everywhere" same_config
 echo "# the write of a new log hangs on the master, while the volume is suspended everywhere"
 fences=$(fenced_count a c)
 check "node c has a path to d3 that can hang" on c "$TREE/build/tests/hangdisk" /dev/vxdisk/d3
-wait_for 20 "node c becomes master" on a vxclustadm setmaster c
+check "node c becomes master" on a vxclustadm setmaster c
 wait_for 60 "it is" role_is c MASTER
 # The new master may still write to its configuration copy.
 check "the path will hang at the next write to the public region" lab kill c hangdisk HUP

@@ -32,7 +32,7 @@ lab_start 3 --pacemaker --disks 3 --size 512
 check "node c has that path" on c "$TREE/build/tests/hangdisk" /dev/vxdisk/d2 $(((PRIVATE_MIB + BAD_MIB) * 1048576 + 700000))
 setting io_timeout_s 5 # the path hangs four times, and the shipped limit is a minute
 story_need group
-[ "$(master_node)" != c ] || wait_for 20 "node a becomes master" on b vxclustadm setmaster a
+[ "$(master_node)" != c ] || check "node a becomes master" on b vxclustadm setmaster a
 for filler in one two; do
 	owned_by_c || check "a volume in between" on a vxassist -g "$GROUP" make $filler 1m d3
 done

@@ -76,7 +76,7 @@ wait_for 90 "the volume is redundant again" volume_is_redundant
 check "the disk of a hangs" lab disk-slow a a1 600000
 wait_for 60 "its mirror is detached" plex_is_detached "$VOLUME-01"
 epoch=$(epoch_of b)
-wait_for 20 "a view is made meanwhile" on c vxclustadm setmaster "$(slave_nodes | tail -n 1)"
+check "a view is made meanwhile" on c vxclustadm setmaster "$(slave_nodes | tail -n 1)"
 wait_for 60 "... and runs with all nodes" view_is ".view_open and .epoch > $epoch" 3 $NODES
 wait_for 30 "c writes" writers_grow c
 check "the disk answers again" lab disk-heal a a1

@@ -125,8 +125,8 @@ check "... and says so" grep -q "did not leave the cluster: cancelled" "$WORK/st
 check "$c is a member" is_member "$c"
 wait_for 10 "vxclustd of $b ends, and is started" on "$b" vxclustd
 check "$b joins again" on "$b" vxclustadm startnode
-wait_for 20 "$c can be made master now" on "$b" vxclustadm setmaster "$c"
-wait_for 20 "... and $m again" on "$b" vxclustadm setmaster "$m"
+check "$c can be made master now" on "$b" vxclustadm setmaster "$c"
+check "... and $m again" on "$b" vxclustadm setmaster "$m"
 check "$c closes the volume" on "$c" sh -c 'kill $(cat /run/holder1 /run/holder2)'
 
 echo "# vxconfigd is stopped, and comes back"

@@ -4,7 +4,8 @@
 #
 # Another member is made master (vxclustadm setmaster), at three nodes with Pacemaker, while all write:
 #	- there and back again, typed on a third node and on the master; changes of the configuration at once afterwards
-#	- refused, and nothing is changed: no such node, no member, a vxconfigd that does not run, a change under way
+#	- refused, and nothing is changed: no such node, no member, a vxconfigd that does not run
+#	- a change under way is waited for (R19)
 #	- the named node loses power in the middle: the old master stays, the command says so
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -70,9 +71,15 @@ inject "vxconfigd of $b hangs" lab pause "$b" vxconfigd
 on "$first" vxvol -g "$GROUP" set comment="slow" "$VOLUME" &
 change_pid=$!
 wait_for 5 "a change waits for it" on "$first" grep -q "begins: .*comment=slow" /var/log/vxha/vxconfigd.log
-not_made "$c" "$c" "a transaction is in progress"
+check "a switch waits for the change, and is given up with its command" output_has "not finished within --timeout" \
+	on "$c" sh -c "! vxclustadm setmaster --timeout 1 $c 2>&1"
+on "$first" vxclustadm setmaster "$b" &
+switch_pid=$!
 check "vxconfigd of $b goes on" lab cont "$b" vxconfigd
 check "the change is made" wait "$change_pid"
+check "... and then the switch" wait "$switch_pid"
+wait_for 5 "the switch that was given up has not been made" is_master "$b"
+switch_to "$first" "$c"
 check_is "nobody was fenced" "$fences" "$(fenced_count "$first" "$c")"
 
 lab autoboot off

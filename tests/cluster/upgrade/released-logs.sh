@@ -80,7 +80,7 @@ stampers_write $NODES
 check "the log has no maps yet" lacks_maps b vol1
 
 echo "# the conversion"
-wait_for 20 "node a becomes the master" on a vxclustadm setmaster a
+check "node a becomes the master" on a vxclustadm setmaster a
 wait_for 30 "it has taken over" role_is a MASTER
 # Other transactions of the new protocol can come first, but only the conversion writes logs.
 check "it is to stop when it has written new logs" on a sh -c 'echo P8_LOGS >/run/vxha/fault'

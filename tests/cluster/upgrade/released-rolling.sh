@@ -143,7 +143,7 @@ echo "# an old node and a new one lose the old master"
 lose "$last" "$OLD_BUILD"
 upgrade "$second"
 echo "# a new master serves an old node"
-[ "$(master_node)" != "$last" ] || wait_for 20 "node $first becomes the master" on "$first" vxclustadm setmaster "$first"
+[ "$(master_node)" != "$last" ] || check "node $first becomes the master" on "$first" vxclustadm setmaster "$first"
 wait_for 30 "a change typed on the old node is made" change "$last" "typed on the old node"
 check "old and new nodes print the same configuration" same_config
 check "an old node sees no damaged disk" output_has '^ *6$' on "$last" sh -c 'vxdisk scandisks; vxdisk list | grep -c "^d[1-6] .*online shared$"'
