@@ -23,7 +23,7 @@
  */
 #define VX_PROTOCOL_MIN 23
 #ifndef VX_PROTOCOL_MAX
-#define VX_PROTOCOL_MAX 26
+#define VX_PROTOCOL_MAX 27
 #endif
 #define VX_PROTOCOL_FINE_MARKS 26 /* V179 */
 #define VX_PROTOCOL_HANDOVER 26	  /* V183 */

@@ -274,6 +274,8 @@
 	X(R31_SILENT, "a stopping node does not wait for a host that has stopped answering") \
 	X(T29_LEAVER, "a view detaches the plexes of a host that has left, even if it is back") \
 	X(D61_COPIES, "each host has equally many configuration copies") \
+	X(D62_EXCUSED, "a disk is not stale because its host stopped before the last node") \
+	X(D62_RETURNED, "a close generation counts again for a disk whose host is back") \
 	X(R32_WAIT, "a node does not leave while others need its disks") \
 	X(R32_TURN, "one node with exported disks leaves at a time") \
 	X(V194_SCAN, "an I/O error detaches no plex whose disk another node can reach") \

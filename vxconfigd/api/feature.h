@@ -30,6 +30,7 @@
 	X(FINE_MARKS, VX_PROTOCOL_FINE_MARKS, SPACE_PROTOCOL, "a fine map in a log") \
 	X(GROUP_MOVES, 25, SPACE_PROTOCOL, "a move between disk groups") \
 	X(HEALING, 24, REATTACH_PROTOCOL, NULL) \
+	X(HOST_ABSENCES, 27, SPACE_PROTOCOL, "a record of a host's absence") \
 	X(INSTANT_SNAPSHOTS, 25, SPACE_PROTOCOL, "an instant snapshot") \
 	X(MAP_LIMITS, 26, SPACE_PROTOCOL, "a limit to what the change maps vouch for") \
 	X(MEND, 24, PROTOCOL_LOW, NULL) \

@@ -84,7 +84,7 @@ void closing_stamp(struct configd *configd, const Vx__Config *config, bool (*goe
 			closing->stamp[i] = (struct disk_stamp){ .epoch = config->epoch,
 								 .seq = config->seq,
 								 .next_rid = config->next_rid,
-								 .doubt_rid = setback_doubt_rid(&setback, has) };
+								 .doubt_rid = setback_doubt_rid(&setback, config->dm[i], has) };
 		}
 	}
 	setback_free(&setback);

@@ -12,6 +12,7 @@
 #include "vxconfigd/disk/disk_exports.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/metadata/placement/hosts.h"
 
 struct exports_call {
 	struct configd *configd;
@@ -136,5 +137,8 @@ void exports_record_hosts(const struct configd *configd, Vx__Config *config)
 			proto_string_set(&dm->host, host);
 			config->dg->fss = true;
 		}
+	}
+	if (!configd->is_private) {
+		hosts_record_absences(config, configd->cluster.view);
 	}
 }

@@ -7,6 +7,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/follow.h"
+#include "vxconfigd/metadata/placement/hosts.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
@@ -35,9 +36,10 @@ static struct disk_stamp setback_last(const Vx__Config *config, setback_stamp_of
 	return last;
 }
 
-uint64_t setback_doubt_rid(const struct setback *setback, const struct disk_stamp *stamp)
+uint64_t setback_doubt_rid(const struct setback *setback, const Vx__Dm *dm, const struct disk_stamp *stamp)
 {
-	uint64_t missed = stamp_is_older(stamp, &setback->last) ? setback->last.next_rid : 0;
+	bool is_stale = stamp_is_older(stamp, &setback->last) && !host_was_absent_at(dm, setback->last.next_rid);
+	uint64_t missed = is_stale ? setback->last.next_rid : 0;
 
 	return missed > stamp->doubt_rid ? missed : stamp->doubt_rid; /* a restored label may doubt more (D34) */
 }
@@ -75,7 +77,8 @@ void setback_find(const Vx__Config *config, setback_stamp_of *stamp_of, void *ct
 		const struct disk_stamp *stamp = stamp_of(ctx, config->dm[i]->diskid);
 
 		if (stamp != NULL) {
-			setback_add_disk(out_setback, config, config->dm[i], setback_doubt_rid(out_setback, stamp));
+			setback_add_disk(out_setback, config, config->dm[i],
+					 setback_doubt_rid(out_setback, config->dm[i], stamp));
 		}
 	}
 }

@@ -27,7 +27,7 @@ typedef const struct disk_stamp *setback_stamp_of(void *ctx, const char *diskid)
 void setback_find(const Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, struct setback *out_setback);
 void setback_free(struct setback *setback);
 /* On the disk with that stamp, what was made and filled under a lower number is in doubt. */
-uint64_t setback_doubt_rid(const struct setback *setback, const struct disk_stamp *stamp);
+uint64_t setback_doubt_rid(const struct setback *setback, const Vx__Dm *dm, const struct disk_stamp *stamp);
 
 /* What is in doubt and takes no I/O becomes IOFAIL, unless it is the only data plex. config: the one it was found in. */
 void setback_distrust(const struct setback *setback, Vx__Config *config);

@@ -132,7 +132,7 @@ START_TEST(a_doubt_outlives_the_next_stop)
 	stamp[0].doubt_rid = missed;
 	ck_assert_uint_eq(look(), 1);
 	ck_assert_uint_eq(s->env.setback.plex_rid[0], sample_plex(s, "v-01")->rid);
-	ck_assert_uint_eq(setback_doubt_rid(&s->env.setback, &stamp[0]), missed);
+	ck_assert_uint_eq(setback_doubt_rid(&s->env.setback, s->config->dm[0], &stamp[0]), missed);
 }
 END_TEST
 

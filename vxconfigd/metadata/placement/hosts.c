@@ -4,6 +4,9 @@
 
 #include <string.h>
 
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "vxconfigd/api/feature.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/losses.h"
 
@@ -19,6 +22,38 @@ void hosts_follow(Vx__Config *config)
 	for_each_disk (dm, config) {
 		config->dg->fss |= dm->host[0] != '\0';
 	}
+}
+
+static bool host_is_member(const char *host, const Vx__View *view)
+{
+	for (size_t i = 0; i < view->n_member; i++) {
+		if (strcmp(view->member[i]->name, host) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+void hosts_record_absences(Vx__Config *config, const Vx__View *view)
+{
+	if (!config->dg->shared || !protocol_has(view->protocol, FEATURE_HOST_ABSENCES)) {
+		return;
+	}
+	for_each_disk (dm, config) {
+		if (dm->host[0] != '\0' && !host_is_member(dm->host, view)) {
+			dm->absence = dm->absence ?: PROTO_NEW(vx__absence, Vx__Absence);
+			dm->absence->end = 0;
+		} else if (dm->absence != NULL && dm->absence->end == 0 &&
+			   !LIFE_MUTANT(D62_RETURNED)) {
+			dm->absence->end = config->next_rid++;
+		}
+	}
+}
+
+bool host_was_absent_at(const Vx__Dm *dm, uint64_t next_rid)
+{
+	return dm->absence != NULL && (dm->absence->end == 0 || dm->absence->end >= next_rid) &&
+	       !LIFE_MUTANT(D62_EXCUSED);
 }
 
 static bool disk_is_of_leaver(const Vx__Dm *dm, const Vx__View *view)

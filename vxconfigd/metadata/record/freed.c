@@ -53,6 +53,7 @@ bool disks_are_alike(const Vx__Dm *a, const Vx__Dm *b)
 	Vx__Dm one = *a, other = *b;
 
 	one.n_freed = other.n_freed = 0;
+	one.absence = other.absence = NULL;
 	return proto_equal(&one, &other);
 }
 
