@@ -4,6 +4,7 @@ from __future__ import annotations
 from xml.etree import ElementTree
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.vxha.cluster.plugins.module_utils.pacemaker import text_of
 from ansible_collections.vxha.cluster.plugins.module_utils.session import Session
 
 DOCUMENTATION = """
@@ -39,7 +40,7 @@ def main() -> None:
     section = ElementTree.fromstring(session.require("cibadmin", "--query", "--scope", "crm_config"))
     present = {pair.get("name"): pair.get("value") for pair in section.iter("nvpair")}
     for name, value in module.params["properties"].items():
-        text = str(value).lower() if isinstance(value, bool) else str(value)
+        text = text_of(name, value)
         if present.get(name) != text:
             session.change("crm_attribute", "--type", "crm_config", "--name", name, "--update", text)
     session.end()

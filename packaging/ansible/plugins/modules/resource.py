@@ -6,6 +6,7 @@ from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.vxha.cluster.plugins.module_utils.pacemaker import text_of
 from ansible_collections.vxha.cluster.plugins.module_utils.session import Session
 
 DOCUMENTATION = """
@@ -77,15 +78,11 @@ WAIT = "900s"
 FENCE_OPERATIONS = [{"name": "start", "timeout": "60s"}, {"name": "monitor", "timeout": "60s", "interval": "120s"}]
 
 
-def text_of(value: Any) -> str:
-    return str(value).lower() if isinstance(value, bool) else str(value)
-
-
 def add_pairs(parent: Element, tag: str, pairs: dict[str, Any]) -> None:
     if pairs:
         holder = SubElement(parent, tag, id=f"{parent.get('id')}-{tag}")
         for name, value in pairs.items():
-            SubElement(holder, "nvpair", id=f"{holder.get('id')}-{name}", name=name, value=text_of(value))
+            SubElement(holder, "nvpair", id=f"{holder.get('id')}-{name}", name=name, value=text_of(name, value))
 
 
 def operations_of(session: Session, agent: str) -> list[dict[str, str]]:
@@ -134,7 +131,7 @@ def check_member(session: Session, member: dict[str, Any], present: Element | No
                      "Choose another name.")
     values = {pair.get("name"): pair.get("value") for pair in present.findall("instance_attributes/nvpair")}
     for name, value in member["params"].items():
-        if values.get(name) != text_of(value):
+        if values.get(name) != text_of(name, value):
             session.fail(f"Resource {member['id']} has another value for {name}. Changing that restarts it, "
                          "so do it with pcs or crm, or correct the variable.")
 

@@ -43,7 +43,9 @@ options:
     elements: str
     default: []
   attributes:
-    description: Further attributes of C(vxassist make) for a new volume, such as C(layout) and C(ncol).
+    description:
+      - Further attributes of C(vxassist make) for a new volume, such as C(layout) and C(ncol).
+      - Write C(mode) in quotes, as in C("0640"). A number is refused, because YAML reads 0640 and 416 as the same one.
     type: dict
     default: {}
   exclusive:
@@ -82,6 +84,7 @@ MKFS_TAG = "ansible-mkfs"
 ROUNDING_BYTES = 4 << 20  # vxassist rounds a length up to whole stripes.
 DEVICE_WAIT_S = 60
 BLKID_FOUND_NOTHING = 2
+MODE_MAX = 0o777
 
 
 class Volume:
@@ -104,6 +107,25 @@ class Volume:
         if match is None:
             self.session.fail(f"Volume {self.name}: size needs a number with the unit k, m, g or t, such as 10g.")
         return int(float(match[1]) * (1 << 10 * (1 + "kmgt".index(match[2].lower()))))
+
+    def check_mode_attribute(self, exists: bool) -> None:
+        """YAML gives 416 for both 0640 and 416, and 640 for both 640 and 01200. So no number tells which mode was typed."""
+        mode = self.wanted["attributes"].get("mode", "")
+        if not isinstance(mode, str):
+            problem = f"Volume {self.name}: mode must be in quotes, as in mode: '0640'. YAML has read it as {mode}."
+            if not exists:
+                self.session.fail(problem)
+            self.session.module.warn(f"{problem} The volume exists, and may have been made with a wrong mode. "
+                                     f"vxedit -g {self.wanted['group']} set mode=MODE {self.name} corrects that.")
+        elif re.fullmatch(r"[1-7][0-7]*", mode) and int(mode) <= MODE_MAX:
+            self.session.module.warn(f"Volume {self.name}: mode {mode} means 0{mode}, but a template also makes it out of "
+                                     f"an unquoted 0{int(mode):o}. Write the mode in quotes and with a leading zero.")
+
+    def check_text_attributes(self) -> None:
+        for key, value in self.wanted["attributes"].items():
+            is_id = key in ("user", "group") and isinstance(value, int) and not isinstance(value, bool)
+            if key in ("user", "group", "comment", "tag") and not isinstance(value, str) and not is_id:
+                self.session.module.warn(f"Volume {self.name}: {key} is not in quotes, and YAML has read it as {value}.")
 
     def make(self) -> None:
         mirrors = self.wanted["mirrors"] or 2
@@ -171,7 +193,9 @@ class Volume:
             if present is not None:
                 self.change("vxassist", "remove", "volume", self.name)
             return
+        self.check_mode_attribute(exists=present is not None)
         if present is None:
+            self.check_text_attributes()
             self.make()
         if self.wanted["fstype"] and (present is None or self.needs_file_system()):
             self.make_file_system()
