@@ -23,7 +23,10 @@
 	X(IMAGE_HALF_RESTORED, 2110, ERROR, DISKIO, "Volume %s: is only partly restored: %s; repeat the command with -f") \
 	X(IMAGE_NOT_ACTIVE, 2111, ERROR, INVAL, "Disk group %s: is not activated on this node; use another node, or vxdg set " \
 	  "activation=") \
-	X(IMAGE_WORD, 2112, ERROR, USAGE, "-o %s: the operation %s does not take that word (vxbackup --help)")
+	X(IMAGE_WORD, 2112, ERROR, USAGE, "-o %s: the operation %s does not take that word (vxbackup --help)") \
+	X(IMAGE_MIRRORS_UNKNOWN, 2113, WARNING, INVAL, "Volume %s: backup %lld does not record the number of mirrors%s, so " \
+	  "the new volume is not mirrored, unless its disk group mirrors by default; mirror it with: vxassist -g %s mirror %s " \
+	  "nmirror=%lld layout=log")
 /* clang-format on */
 
 #endif

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=25 cpu=12
+# test: tier=ci lab=own seconds=32 cpu=15
 #
 # vxbackup takes a full backup when its chain is broken (V185), and no failure costs an earlier backup (V186).
 #
@@ -38,6 +38,22 @@ states_are() {
 	on a vxbackup --json list "$BACKUPS" | jq -r '[.backups[] | "\(.number):\(.state)"] | join(" ")' | tee /dev/stderr | grep -qxF "$1"
 }
 
+has_mirrors() {	# has_mirrors VOLUME COUNT
+	on a vxstatus --json | jq ".volumes[] | select(.name == \"$1\") | .mirrors" | tee /dev/stderr | grep -qx "$2"
+}
+
+forget_mirrors() {	# forget_mirrors BACKUP-DIRECTORY: as release 0.4.0 wrote it
+	sed -i 's/"mirrors": *[0-9]*/"mirrors": 0/' "$1/backup.json"
+}
+
+restore_says() {	# restore_says REGEX WORD...: it succeeds, with that on its standard error
+	on a vxbackup "${@:2}" 2>"$WORK/said" && output_has "$1" cat "$WORK/said"
+}
+
+restore_knows_mirrors() {	# restore_knows_mirrors WORD...
+	on a vxbackup "$@" 2>"$WORK/said" && ! grep 'does not record' "$WORK/said"
+}
+
 snapshot_of() {	# snapshot_of INDEX: of the newest backup
 	jq -r ".volumes[$1].snapshot" "$WORK/last"
 }
@@ -69,7 +85,7 @@ backup_stalls() {	# backup_stalls NODE
 
 setting compat 2
 setting fencing unsafe-none
-lab_start 2 --disks 2 --size 512 --no-autoboot
+lab_start 2 --disks 4 --size 512 --no-autoboot
 for node in $NODES; do
 	check "node $node starts" eval "daemons_start $node && on $node vxclustadm startnode"
 done
@@ -90,6 +106,7 @@ check "another node makes an increment" makes b '.type == "incremental" and .par
 check "... and has read little more than the 264 KiB that changed" snapshots_were_read '. >= 264 and . < 400'
 check "the old snapshots are gone" snapshots_are 2
 check "the first backup is restored" restores 1
+check "... with its mirrors" has_mirrors copy 2
 check "... and the second" restores 2
 check "the status has its age" output_has '^data/one +0:0[0-9] ' on a vxstatus
 check "... and the metrics its time" output_has "volume_backup_timestamp_seconds.*\"two\".* $(jq .time_s "$WORK/last")" \
@@ -156,3 +173,25 @@ check "... nor if that could cost a snapshot" fails_with 'overflow the cache' a 
 	vxsnap -g data make source=copy/newvol=mine/cachesize=4m; vxbackup -f restore $BACKUPS one=copy"
 check "both volumes are restored in place" eval "scribble one 1 && on a vxbackup -f restore $BACKUPS"
 check_is "... with the data of the backup" "${sums[9]}" "$(sum_of one)"
+
+echo "# the number of mirrors"
+BACKUPS=$WORK/layouts
+mkdir "$BACKUPS"
+check "a layered volume, one with a detached mirror, and one with a snapshot mirror" on a sh -ec 'vxdisk setup d3 d4
+	vxdg -g data adddisk d3=d3 d4=d4
+	vxassist -g data make layered 4m layout=stripe-mirror ncol=2 init=zero
+	vxassist -g data make three 4m layout=mirror nmirror=3 init=zero; vxplex -g data det three-03
+	vxassist -g data make single 4m; vxassist -g data snapstart single; vxassist -g data snapwait single'
+check "a backup records their mirrors" makes a '[.volumes[].mirrors] == [2, 3, 1]' -g data layered three single
+check "... and their restore has no warning" restore_knows_mirrors restore "$BACKUPS" layered=layered2 three=three2 single=single2
+check "... and gives them as many" eval 'has_mirrors layered2 2 && has_mirrors three2 3 && has_mirrors single2 1'
+check "the backup becomes one of release 0.4.0" forget_mirrors "$BACKUPS/000001"
+UNKNOWN='WARNING .* old: backup 1 does not record the number of mirrors.*vxassist -g data mirror old nmirror=1 '
+check "a dry run warns of that" restore_says "$UNKNOWN" -n restore "$BACKUPS" three=old
+check "... and so does the restore" restore_says "$UNKNOWN" restore "$BACKUPS" three=old
+check "... whose advice works" on a sh -ec "$(sed -n 's/.*mirror it with: //p' "$WORK/said")"
+check "... and adds a mirror" has_mirrors old 2
+check "a volume that exists keeps its mirrors, without a warning" restore_knows_mirrors -f restore "$BACKUPS" three=old
+check "an increment on that backup records them" makes a '.parent == 1 and [.volumes[].mirrors] == [2, 3, 1]'
+check "... which the warning for the old backup then uses" restore_says 'backup 2 records 3.* nmirror=2 ' \
+	-n restore "$BACKUPS" backup=1 three=older

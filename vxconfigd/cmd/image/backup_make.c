@@ -28,6 +28,7 @@
 #include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/redundancy.h"
 
 #define KEEP_DEFAULT 7
 #define INCREMENTS_DEFAULT 6
@@ -273,6 +274,22 @@ static int vxsnap_make(const struct tool_io *io, int argc, char **argv)
 	return tool_main(io, &vxsnap_tool, argc, argv, vxsnap_without_device);
 }
 
+/* Counts as vxstatus does, but takes the best column of a layered volume. The result is never 0,
+ * which in a backup means "unknown". */
+static unsigned int mirrors_of(const Vx__Config *config, const Vx__Vol *vol)
+{
+	struct redundancy *redundancy = redundancy_of_volumes(config);
+	unsigned int mirrors = 1;
+
+	for_each_part (part, config, vol) {
+		const size_t index = record_index(config, RECORD_VOL, part->rid);
+
+		mirrors = MAX(mirrors, redundancy[index].plexes.mirrors);
+	}
+	free(redundancy);
+	return mirrors;
+}
+
 static void volume_describe(const struct backup_run *run, struct json_object *volume)
 {
 	const Vx__Config *config = backup_config(run);
@@ -284,9 +301,7 @@ static void volume_describe(const struct backup_run *run, struct json_object *vo
 	}
 	json_add_number(volume, "snapshot_id", snapshot->link->id);
 	json_add_number(volume, "size_bytes", snapshot->len * VX_SECTOR);
-	json_add_number(
-		volume, "mirrors",
-		run->reply->group[0]->vol[record_index(config, RECORD_VOL, origin->rid)]->mirrors);
+	json_add_number(volume, "mirrors", mirrors_of(config, origin));
 	json_add_bool(volume, "exclusive", origin->exclusive);
 	json_add_bool(volume, "block", origin->block);
 	json_add_text(volume, "user", origin->user);

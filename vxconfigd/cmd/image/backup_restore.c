@@ -181,6 +181,36 @@ static int images_check(struct backup_run *run, const struct json_object *plan,
 	return exit_code;
 }
 
+/*
+ * Release 0.4.0 wrote 0 for the mirrors of every volume. Such a volume is made with the defaults of
+ * its group, because a guess could take the space that the next volume of the restore needs.
+ */
+static void mirrors_warn(const struct backup_run *run, const struct json_object *backup,
+			 const struct json_object *item)
+{
+	const char *name = fact_text(item, "name"), *target = fact_text(item, "target");
+	char evidence[VX_REASON_MAX] = "";
+	int64_t missing = 1;
+
+	if (fact_number(backup_volume(backup, name), "mirrors") > 0) {
+		return;
+	}
+	FACT_FOR_EACH (other, run->repository.catalog, "backups") {
+		const int64_t mirrors = fact_number(backup_volume(other, name), "mirrors");
+
+		if (mirrors > 0 && fact_is(other, "group", fact_text(backup, "group"))) {
+			snprintf(evidence, sizeof(evidence),
+				 " (backup %" PRId64 " records %" PRId64 ")",
+				 fact_number(other, "number"), mirrors);
+			missing = mirrors > 1 ? mirrors - 1 : 1;
+			break;
+		}
+	}
+	(void)complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_MIRRORS_UNKNOWN, target,
+		       (long long)fact_number(backup, "number"), evidence, run->group, target,
+		       (long long)missing);
+}
+
 /* vxbackup's own snapshots of the target would only fill their cache. */
 static int target_prepare(struct backup_run *run, const struct json_object *volume,
 			  const char *target)
@@ -225,11 +255,17 @@ static int plan_run(struct backup_run *run, const struct json_object *plan,
 {
 	int exit_code = targets_check(run, plan, backup) ?: images_check(run, plan, backup) ?: targets_check(run, plan, backup);
 
-	FACT_FOR_EACH (item, run->is_dry ? NULL : plan, "volumes") {
-		exit_code = exit_code
-				    ?: target_prepare(
-					       run, backup_volume(backup, fact_text(item, "name")),
-					       fact_text(item, "target"));
+	FACT_FOR_EACH (item, plan, "volumes") {
+		const struct json_object *volume = backup_volume(backup, fact_text(item, "name"));
+		const char *target = fact_text(item, "target");
+		const bool is_new = exit_code == 0 && reply_volume(run->reply, target) == NULL;
+
+		if (exit_code == 0 && !run->is_dry) {
+			exit_code = target_prepare(run, volume, target);
+		}
+		if (exit_code == 0 && is_new) {
+			mirrors_warn(run, backup, item);
+		}
 	}
 	image_catch_signals();
 	FACT_FOR_EACH (item, plan, "volumes") {
