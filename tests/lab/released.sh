@@ -12,6 +12,8 @@
 #	data				relaid, whose relayout is paused; origin, with the instant snapshots thin and full
 #	rooms, shared, d10 and d11	sited, with a mirror at each site; the site west (d11) is detached
 #
+# Release 0.4.0 does all that too. In the cold test its vxbackup also begins a chain of backups of data/saved.
+#
 # The test sets RELEASE to the version, and sources this file after check.sh.
 #
 # Every node writes its third of the blocks of each volume. A journal lasts for the whole test.
@@ -24,6 +26,7 @@ case $RELEASE in
 0.1.0) OLD_BUILD=build/released OLD_PROTOCOL=23 OLD_FORMAT=1.1 UNCACHED=dsk ;;
 0.2.0) OLD_BUILD=build/released-0.2.0 OLD_PROTOCOL=24 OLD_FORMAT=1.2 UNCACHED=rdsk ;;
 0.3.0) OLD_BUILD=build/released-0.3.0 OLD_PROTOCOL=25 OLD_FORMAT=1.3 UNCACHED=rdsk ;;
+0.4.0) OLD_BUILD=build/released-0.4.0 OLD_PROTOCOL=26 OLD_FORMAT=1.4 UNCACHED=rdsk ;;
 esac
 [ "$RELEASE" = 0.1.0 ] || CONFIGURE+=" && echo 'compat = 2' >>/etc/vxha/vxha.conf"
 DEVICE=/dev/vx/$UNCACHED/data/vol1
@@ -35,10 +38,15 @@ SPARE_BLOCK=6141 # the writers end before this block
 declare -A stampers=() # by node: the process ids
 SHARED_GROUPS='data more' DISK_COUNT=9
 RAW=/dev/vx/rdsk
+BACKUPS=$WORK/backups
 ongoing_writes=0
 
 has_ongoing_work() {
 	[ "$OLD_PROTOCOL" -ge 25 ]
+}
+
+has_vxbackup() {
+	[ "$OLD_PROTOCOL" -ge 26 ]
 }
 
 if has_ongoing_work; then
@@ -64,6 +72,48 @@ runs_build() {
 	for daemon in "$@"; do
 		on "$node" sh -c "cmp /proc/\$(cat /run/vxha/$daemon.pid)/exe $TREE/$build/root/usr/sbin/$daemon" || return 1
 	done
+}
+
+protocol_is() {
+	local node
+
+	for node in $NODES; do
+		output_has "^Cluster running at protocol $1\$" on "$node" vxdctl protocolversion || return 1
+	done
+}
+
+# The programs and agents of the new build cover those of the node now, and are the node's own from its next boot on.
+install_new() {
+	lab product "$1" "$NEW_BUILD" && on "$1" sh -ec "cd $TREE/build/lab/$LAB/product-$1
+		for file in sbin/* lib/ocf/resource.d/vxha; do
+			[ ! -e /usr/\$file ] || mount --bind \$file /usr/\$file # a new program appears at the next boot
+		done"
+}
+
+# A node is a member before Pacemaker has started its groups, and on a busy machine long before.
+pacemaker_is_idle() {
+	on a crm_resource --wait --timeout 10s
+}
+
+newest_protocol() {	# newest_protocol NODE: the highest that its daemons support
+	on "$1" vxdctl protocolrange | sed -n 's/.*maxprotoversion: //p'
+}
+
+protocol_stays() {	# protocol_stays NODE: it runs the new program, and another node runs the released one (R21)
+	if [ "$(newest_protocol "$1")" = "$OLD_PROTOCOL" ]; then
+		check "vxdctl upgrade has nothing to raise" on "$1" vxdctl upgrade
+	else
+		check "the mixed cluster refuses to raise the protocol" fails_with 'The protocol was not raised' "$1" vxdctl upgrade
+	fi
+	check "the cluster keeps the released protocol" protocol_is "$OLD_PROTOCOL"
+}
+
+protocol_raise() {	# protocol_raise NODE: all nodes run the new program
+	local newest
+
+	newest=$(newest_protocol "$1")
+	check "vxdctl upgrade succeeds" on "$1" vxdctl upgrade
+	wait_for 20 "all nodes run protocol $newest" protocol_is "$newest"
 }
 
 volumes_make() {
@@ -203,6 +253,50 @@ ongoing_finish() {
 	check_is "both mirrors are striped" 2 "$(on a vxprint -g data -ht relaid | grep -c '^pl .* ACTIVE .* STRIPE ')"
 	check "... and have every acknowledged write" data_is_whole a
 	check "... and are equal on the disks" on a "$TREE/tests/tools/plexcmp" data relaid
+}
+
+# saved_write BLOCK SOURCE: overwrites 128 KiB of the volume "saved" from that block of 64 KiB on. $WORK/saved follows it.
+saved_write() {
+	dd if="$2" of="$WORK/saved" bs=64k seek="$1" count=2 iflag=fullblock conv=notrunc status=none &&
+		on a dd if="$WORK/saved" of=$RAW/data/saved bs=64k skip="$1" seek="$1" count=2 oflag=direct conv=notrunc,nocreat,fsync
+}
+
+backup_make() {	# backup_make NODE NUMBER: $WORK/saved.NUMBER is what that backup must hold
+	cp "$WORK/saved" "$WORK/saved.$2" && on "$1" vxbackup -g data make "$BACKUPS" saved
+}
+
+backups_are() {	# backups_are "NUMBER:TYPE:PARENT:STATE..." WORD...: as that vxbackup command lists them
+	on b vxbackup --json "${@:2}" "$BACKUPS" >"$WORK/listed" && tee /dev/stderr <"$WORK/listed" |
+		json_is '[.backups[] | "\(.number):\(.type):\(.parent):\(.state)"] | join(" ") == $wanted' --arg wanted "$1"
+}
+
+# The released vxbackup makes a full backup and an increment. The last write is known only to its snapshot.
+backups_make() {
+	has_vxbackup || return 0
+	mkdir "$BACKUPS"
+	cp "$WORK/fixed" "$WORK/saved"
+	check "a volume gets data to back up" on a sh -ec "vxassist -g data make saved 4m layout=mirror logtype=drl
+		dd if=$WORK/saved of=$RAW/data/saved bs=1M oflag=direct conv=notrunc,nocreat"
+	check "the release backs it up" backup_make a 1
+	check "one part changes, and another is zeroed" eval 'saved_write 4 /dev/urandom && saved_write 8 /dev/zero'
+	check "the release backs it up again" backup_make a 2
+	check "the volume changes after that" saved_write 16 /dev/urandom
+}
+
+# The new vxbackup continues the chain (V185), and leaves the backups of the release as they are (V186).
+backups_check() {
+	local chain='1:full:0:good 2:incremental:1:good' number
+
+	has_vxbackup || return 0
+	check "the backups of the release are listed" backups_are "$chain" list
+	check "... and match their checksums" backups_are "$chain" verify
+	check "the volume changes again" saved_write 5 /dev/urandom
+	check "another node backs it up" backup_make c 3
+	check "... as an increment that equals its snapshot" backups_are "$chain 3:incremental:2:good" -o compare verify
+	for number in 1 2 3; do
+		check "backup $number is restored" on b vxbackup restore "$BACKUPS" backup=$number saved=restored$number
+		check "... byte for byte" on b cmp "$WORK/saved.$number" $RAW/data/restored$number
+	done
 }
 
 # These two do what vxha.service does. An imported private group keeps vxiod and vxconfigd running when its node leaves.

@@ -15,28 +15,6 @@
 . "$TEST_DIR/../story/check.sh"
 # shellcheck source=tests/lab/released.sh
 . "$TEST_DIR/released.sh"
-newest=$(sed -n 's/^#define VX_PROTOCOL_MAX //p' "$TREE/base/limits.h")
-
-protocol_is() {
-	local node
-
-	for node in $NODES; do
-		output_has "^Cluster running at protocol $1\$" on "$node" vxdctl protocolversion || return 1
-	done
-}
-
-# The programs and agents of the new build cover those of the node now, and are the node's own from its next boot on.
-install_new() {
-	lab product "$1" "$NEW_BUILD" && on "$1" sh -ec "cd $TREE/build/lab/$LAB/product-$1
-		for file in sbin/* lib/ocf/resource.d/vxha; do
-			[ ! -e /usr/\$file ] || mount --bind \$file /usr/\$file # a new program appears at the next boot
-		done"
-}
-
-# A node is a member before Pacemaker has started its groups, and on a busy machine long before.
-pacemaker_is_idle() {
-	on a crm_resource --wait --timeout 10s
-}
 
 all_serve() {
 	wait_for 150 "all nodes are members" runs_with 3 $NODES
@@ -134,9 +112,7 @@ layout=$(layout_print a)
 last=$(master_node)
 read -r first second <<<"$(others_of "$last" | xargs)"
 upgrade "$first"
-check "the cluster keeps the released protocol" protocol_is "$OLD_PROTOCOL"
-[ "$OLD_PROTOCOL" = "$newest" ] ||
-	check "... and refuses to raise it" output_has 'The protocol was not raised' on "$first" sh -c '! vxdctl upgrade 2>&1'
+protocol_stays "$first"
 echo "# two old nodes lose the new one"
 lose "$first" "$NEW_BUILD"
 echo "# an old node and a new one lose the old master"
@@ -149,8 +125,7 @@ check "old and new nodes print the same configuration" same_config
 check "an old node sees no damaged disk" output_has '^ *6$' on "$last" sh -c 'vxdisk scandisks; vxdisk list | grep -c "^d[1-6] .*online shared$"'
 upgrade "$last"
 
-check "vxdctl upgrade raises the protocol" on "$second" vxdctl upgrade
-wait_for 20 "all nodes run protocol $newest" protocol_is "$newest"
+protocol_raise "$second"
 wait_for 60 "the log gets change maps under the writes (V117)" output_has '^maps: ' on a vxprint -g data -l vol1
 for node in $NODES; do
 	wait_for 60 "each label has got the identity of its disk, seen from $node" disks_have_udid "$node" d{1..6}
