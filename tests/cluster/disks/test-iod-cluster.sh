@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=61 cpu=14
+# test: tier=ci lab=own seconds=258 cpu=30
 #
 # test-iod-cluster.sh - what a node's disks make of its membership: a reservation conflict, a queued write
 #
-#	a, b, c: members; b reaches d1 through a loop device over hangdisk, d2 through hangdisk
+#	a, b, c: members; b and c reach d1 through a loop device over hangdisk, b reaches d2 through hangdisk
 #	vol1: plexes on d1, d2
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -18,9 +18,9 @@ is_claimed() {
 	not on "$1" python3 -c 'import os; os.open("/dev/vxdisk/d1", os.O_RDONLY | os.O_EXCL)'
 }
 
-# The loop device goes when b is fenced: a process of b is its only lasting user.
+# The loop device goes when the node is fenced: a process of the node is its only lasting user.
 queue_in_path() {
-	on b bash -c 'cp "$0" /tmp/slowdisk && /tmp/slowdisk /dev/vxdisk/d1 || exit
+	on "$1" bash -c 'cp "$0" /tmp/slowdisk && /tmp/slowdisk /dev/vxdisk/d1 || exit
 		for _ in 1 2 3 4 5; do
 			loop=$(losetup -f) && loop=${loop%% *}
 			[ -e "$loop" ] || mknod "$loop" b 7 "${loop#/dev/loop}"
@@ -30,11 +30,21 @@ queue_in_path() {
 			{ setsid sleep infinity <&3 >/dev/null 2>&1 & }' "$TREE/build/tests/hangdisk"
 }
 
+thread_waits() {
+	# shellcheck disable=SC2016 # the node expands it
+	on "$1" sh -c 'grep "^State:.*disk sleep" /proc/$(pgrep -x vxiod)/task/*/status'
+}
+
+monitor_has_failed() {
+	output_has 'value=([1-9]|INFINITY)' on a crm_failcount --query -r vxclust -N c
+}
+
 lab_start 3 --pacemaker --disks 3
 check "b reaches d2 through a path that can misbehave" on b "$TREE/build/tests/hangdisk" /dev/vxdisk/d2
-check "... and d1 through a block device that can queue" queue_in_path
+check "... and d1 through a block device that can queue" queue_in_path b
+check "so does c" queue_in_path c
 story_need group
-[ "$(master_node)" = a ] || wait_for 20 "a becomes master" on a vxclustadm setmaster a
+[ "$(master_node)" = a ] || check "a becomes master" on a vxclustadm setmaster a
 check "a mirror" on a vxassist -g "$GROUP" make "$VOLUME" 8m layout=mirror logtype=drl d1 d2
 story_need volume
 
@@ -70,5 +80,19 @@ check "a write waits there, and vxiod is killed" on b timeout 60 bash -c 'path=$
 wait_for 10 "the I/O of a stops" output_has "step 1 " on a tail -n 2 /var/log/vxha/vxiod.log
 check "a write on a ends well" put a new
 check "... but not before b was fenced" daemon_logged a vxclustd "node=b left: lost"
+wait_for 30 "the mirrors are in sync" volume_synced
+check "... and equal" plexes_equal
+
+echo "# vxiod dies while one of its threads waits in the path, and keeps its sockets (R16)"
+wait_for 100 "b joins again" all_members
+fences=$(fenced_count a c)
+inject "the path of c hangs at the next write" lab kill c slowdisk USR1
+put c old >/dev/null 2>&1 &
+wait_for 30 "a thread of vxiod waits for the disk" thread_waits c
+inject_now "vxiod is killed" lab kill c vxiod
+check "... but does not end" thread_waits c
+within 40 "Pacemaker's monitor fails within its interval and time-out" monitor_has_failed
+within 230 "c is fenced when the 200 s of its stop have ended" eval '[ "$(fenced_count a c)" -gt "$fences" ]'
+check "a write on a ends well" put a newer
 wait_for 30 "the mirrors are in sync" volume_synced
 check "... and equal" plexes_equal
