@@ -64,8 +64,9 @@ cat >"$WORK/play.yml" <<'END'
 END
 
 check "the playbook runs" play
-check "a mode that is a number makes no volume" not typed 'make (octal|decimal) '
-check "... and the message says what to write" said 'Volume octal: mode must be in quotes.*Volume decimal: mode must be in quotes'
+check "a mode that YAML has converted makes no volume" not typed 'make octal '
+check "... and the message says what to write" said 'Volume octal: mode must be in quotes'
+check "a number that no conversion gives is passed on" typed 'make decimal .* mode=640$'
 check "a quoted mode, numbers and switches are passed on" typed 'make quoted .* mode=0640 user=1000 ncol=2 block=off$'
 check "... also a mode without its zero" typed 'make short .* mode=640$'
 check "... and without a warning" not said 'Volume (quoted|short):'

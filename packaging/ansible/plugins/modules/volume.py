@@ -45,7 +45,7 @@ options:
   attributes:
     description:
       - Further attributes of C(vxassist make) for a new volume, such as C(layout) and C(ncol).
-      - Write C(mode) in quotes, as in C("0640"). A number is refused, because YAML reads 0640 and 416 as the same one.
+      - Write C(mode) in quotes, as in C("0640"). A number below 512 is refused, because YAML reads 0640 and 416 as the same one.
     type: dict
     default: {}
   exclusive:
@@ -109,8 +109,10 @@ class Volume:
         return int(float(match[1]) * (1 << 10 * (1 + "kmgt".index(match[2].lower()))))
 
     def check_mode_attribute(self, exists: bool) -> None:
-        """YAML gives 416 for both 0640 and 416, and 640 for both 640 and 01200. So no number tells which mode was typed."""
+        """YAML gives 416 for both 0640 and 416. No valid mode gives a number above 511, so 640 was typed as such."""
         mode = self.wanted["attributes"].get("mode", "")
+        if isinstance(mode, int) and mode > MODE_MAX:
+            return
         if not isinstance(mode, str):
             problem = f"Volume {self.name}: mode must be in quotes, as in mode: '0640'. YAML has read it as {mode}."
             if not exists:
