@@ -26,7 +26,9 @@
 	X(IMAGE_WORD, 2112, ERROR, USAGE, "-o %s: the operation %s does not take that word (vxbackup --help)") \
 	X(IMAGE_MIRRORS_UNKNOWN, 2113, WARNING, INVAL, "Volume %s: backup %lld does not record the number of mirrors%s, so " \
 	  "the new volume is not mirrored, unless its disk group mirrors by default; mirror it with: vxassist -g %s mirror %s " \
-	  "nmirror=%lld layout=log")
+	  "nmirror=%lld layout=log") \
+	X(IMAGE_MIRRORS_FEWER, 2114, WARNING, INVAL, "Volume %s: gets only %lld of its %lld mirrors, for lack of disks or " \
+	  "space; add a disk, and then: vxassist -g %s mirror %s nmirror=%lld layout=log")
 /* clang-format on */
 
 #endif

@@ -185,6 +185,10 @@ check "a layered volume, one with a detached mirror, and one with a snapshot mir
 check "a backup records their mirrors" makes a '[.volumes[].mirrors] == [2, 3, 1]' -g data layered three single
 check "... and their restore has no warning" restore_knows_mirrors restore "$BACKUPS" layered=layered2 three=three2 single=single2
 check "... and gives them as many" eval 'has_mirrors layered2 2 && has_mirrors three2 3 && has_mirrors single2 1'
+check "two disks are reserved" on a vxedit -g data set reserve=on d3 d4
+check "a restore without room for all mirrors warns" restore_says 'WARNING .* few: gets only 2 of its 3 mirrors' restore "$BACKUPS" three=few
+check "... and gives as many as fit" has_mirrors few 2
+check "the disks are free again" on a vxedit -g data set reserve=off d3 d4
 check "the backup becomes one of release 0.4.0" forget_mirrors "$BACKUPS/000001"
 UNKNOWN='WARNING .* old: backup 1 does not record the number of mirrors.*vxassist -g data mirror old nmirror=1 '
 check "a dry run warns of that" restore_says "$UNKNOWN" -n restore "$BACKUPS" three=old

@@ -2,6 +2,7 @@
 /* vxbackup restore. It checks all targets and all images before it writes to a volume. */
 #include <inttypes.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include <json-c/json_object.h>
 
@@ -60,8 +61,8 @@ static int plan_make(const struct backup_run *run, struct json_object *plan,
 	return exit_code;
 }
 
-static int target_make(const struct backup_run *run, const struct json_object *volume,
-		       const char *target, bool is_dry)
+static int target_try(const struct backup_run *run, const struct json_object *volume,
+		      const char *target, int64_t mirrors, bool is_dry)
 {
 	struct words words = words_begin(run, "vxassist");
 
@@ -82,12 +83,37 @@ static int target_make(const struct backup_run *run, const struct json_object *v
 	if (fact_number(volume, "mode") != 0) {
 		words_add(&words, "mode=%04" PRIo64, (uint64_t)fact_number(volume, "mode"));
 	}
-	if (fact_number(volume, "mirrors") > 1) {
+	if (mirrors > 1) {
 		words_add(&words, "layout=mirror");
 		words_add(&words, "logtype=drl");
-		words_add(&words, "nmirror=%" PRId64, fact_number(volume, "mirrors"));
+		words_add(&words, "nmirror=%" PRId64, mirrors);
 	}
-	return words_run(run, &words, vxassist_run) == 0
+	return words_run(run, &words, vxassist_run);
+}
+
+/* Returns as many of the backup's mirrors as the group has room for. */
+static int64_t mirrors_that_fit(const struct backup_run *run, const struct json_object *volume,
+				const char *target)
+{
+	int64_t mirrors = MIN(fact_number(volume, "mirrors"), VX_PLEXES_MAX);
+	struct tool_io io = *run->io;
+	struct backup_run quiet = *run;
+
+	quiet.io = &io;
+	io.err = fopen("/dev/null", "we");
+	if (io.err != NULL) {
+		while (mirrors > 1 && target_try(&quiet, volume, target, mirrors, true) != 0) {
+			mirrors--;
+		}
+		fclose(io.err);
+	}
+	return mirrors;
+}
+
+static int target_make(const struct backup_run *run, const struct json_object *volume,
+		       const char *target, bool is_dry)
+{
+	return target_try(run, volume, target, mirrors_that_fit(run, volume, target), is_dry) == 0
 		       ? 0
 		       : refuse(run, target,
 				"it cannot be made; make it with vxassist, and restore with -f");
@@ -182,6 +208,8 @@ static int images_check(struct backup_run *run, const struct json_object *plan,
 }
 
 /*
+ * The data is worth more than its mirrors, so a lack of disks only gets a warning.
+ *
  * Release 0.4.0 wrote 0 for the mirrors of every volume. Such a volume is made with the defaults of
  * its group, because a guess could take the space that the next volume of the restore needs.
  */
@@ -189,10 +217,18 @@ static void mirrors_warn(const struct backup_run *run, const struct json_object 
 			 const struct json_object *item)
 {
 	const char *name = fact_text(item, "name"), *target = fact_text(item, "target");
+	const int64_t wanted = fact_number(backup_volume(backup, name), "mirrors");
 	char evidence[VX_REASON_MAX] = "";
 	int64_t missing = 1;
 
-	if (fact_number(backup_volume(backup, name), "mirrors") > 0) {
+	if (wanted > 0) {
+		const int64_t fit = mirrors_that_fit(run, backup_volume(backup, name), target);
+
+		if (fit < wanted) {
+			(void)complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_MIRRORS_FEWER, target,
+				       (long long)fit, (long long)wanted, run->group, target,
+				       (long long)(wanted - fit));
+		}
 		return;
 	}
 	FACT_FOR_EACH (other, run->repository.catalog, "backups") {
@@ -258,13 +294,12 @@ static int plan_run(struct backup_run *run, const struct json_object *plan,
 	FACT_FOR_EACH (item, plan, "volumes") {
 		const struct json_object *volume = backup_volume(backup, fact_text(item, "name"));
 		const char *target = fact_text(item, "target");
-		const bool is_new = exit_code == 0 && reply_volume(run->reply, target) == NULL;
 
+		if (exit_code == 0 && reply_volume(run->reply, target) == NULL) {
+			mirrors_warn(run, backup, item);
+		}
 		if (exit_code == 0 && !run->is_dry) {
 			exit_code = target_prepare(run, volume, target);
-		}
-		if (exit_code == 0 && is_new) {
-			mirrors_warn(run, backup, item);
 		}
 	}
 	image_catch_signals();
