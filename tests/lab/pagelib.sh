@@ -219,7 +219,7 @@ tasks_ended() {
 all_joined() {
 	# shellcheck disable=SC2016 # the node expands it
 	eventually a 'test "$(vxclustadm nidmap | grep -c Joined)" = 3; crm_resource --wait --timeout 10s' &&
-		on a vxclustadm setmaster a && tasks_ended
+		lab run a vxclustadm setmaster a && tasks_ended
 }
 
 # luns fail|heal LUN...: on all nodes. The master's vxconfigd rests meanwhile, so that it meets all changes at once.

@@ -35,6 +35,10 @@ thread_waits() {
 	on "$1" sh -c 'grep "^State:.*disk sleep" /proc/$(pgrep -x vxiod)/task/*/status'
 }
 
+was_fenced() {	# was_fenced NODE EARLIER-COUNT
+	[ "$(fenced_count a "$1")" -gt "$2" ]
+}
+
 monitor_has_failed() {
 	output_has 'value=([1-9]|INFINITY)' on a crm_failcount --query -r vxclust -N c
 }
@@ -92,7 +96,7 @@ wait_for 30 "a thread of vxiod waits for the disk" thread_waits c
 inject_now "vxiod is killed" lab kill c vxiod
 check "... but does not end" thread_waits c
 within 40 "Pacemaker's monitor fails within its interval and time-out" monitor_has_failed
-within 230 "c is fenced when the 200 s of its stop have ended" eval '[ "$(fenced_count a c)" -gt "$fences" ]'
+within 230 "c is fenced when the 200 s of its stop have ended" was_fenced c "$fences"
 check "a write on a ends well" put a newer
 wait_for 30 "the mirrors are in sync" volume_synced
 check "... and equal" plexes_equal

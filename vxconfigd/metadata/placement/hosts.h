@@ -11,7 +11,8 @@
 void hosts_follow(Vx__Config *config);
 /* D62: records which exported disks are away with their hosts in this view, and which are back. */
 void hosts_record_absences(Vx__Config *config, const Vx__View *view);
-/* D62: returns true if the disk's host was away when the group was closed with this next record id. */
+/* D62: returns true if the disk's host was away when the group was closed with this next record id.
+ */
 bool host_was_absent_at(const Vx__Dm *dm, uint64_t next_rid);
 /* Returns true if a disk of the group is exported by a node that the view lists as a leaver. */
 bool hosts_have_leaver(const Vx__Config *config, const Vx__View *view);

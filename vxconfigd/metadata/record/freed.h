@@ -14,7 +14,8 @@
 /* Records the space of each subdisk that the change removes, shortens or puts elsewhere. */
 void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s);
 
-/* Returns true if the two records differ in nothing but their freed space and their host's absence. */
+/* Returns true if the two records differ in nothing but their freed space and their host's absence.
+ */
 bool disks_are_alike(const Vx__Dm *a, const Vx__Dm *b);
 /* Compares disks in that way, and records of the other kinds exactly. */
 bool records_are_alike(enum record_kind kind, const void *a, const void *b);
