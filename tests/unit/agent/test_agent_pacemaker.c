@@ -333,6 +333,7 @@ END_TEST
 START_TEST(children_inherit_nothing)
 {
 	setenv("CIB_file", "/tmp/wrong", 1);
+	unsetenv("VXHA_CACHE"); /* It is a setting of the build, and children get all that begin with VXHA_. */
 	signal(SIGPIPE, SIG_IGN);
 	signal(SIGTERM, SIG_IGN);
 	run_child("env | cut -d= -f1 | grep -v -e '^PWD$' -e '^_$' -e '^SHLVL$' -e '^OLDPWD$' | "
