@@ -39,20 +39,20 @@ def draw(costs, cited, budget, turns, changes):
         """The first script of a run is taken at any cost, so that none is too large for ever."""
         nonlocal left
         for script in scripts:
-            if script not in chosen and (costs[script] <= min(seconds, left) or left == share):
+            if script not in chosen and (costs[script] <= min(seconds, left) or not chosen):
                 chosen[script] = reason
                 seconds, left = seconds - costs[script], left - costs[script]
 
     day = int(changes.head_time // 86400)
     by_age = sorted(costs, key=lambda script: (turn(script).time, hashlib.sha256(f"{script} {day}".encode()).digest()))
     untried = [script for script in by_age if turn(script).time < changes.head_time]
-    chosen = {script: "it has changed" for script in costs if script in changes.files}
-    left = share = max(budget - sum(costs[script] for script in chosen), budget / 2)
-    take([script for script in by_age if turn(script).has_failed], "it failed last time", share)
+    chosen = {script: "it failed last time" for script in costs if turn(script).has_failed}
+    chosen |= {script: "it has changed" for script in costs if script in changes.files}
+    left = budget - sum(costs[script] for script in chosen)
     if any(name.startswith(COMPATIBILITY) for name in changes.files):
-        take([script for script in latest_rolling_upgrade(costs) if script in untried], "a format has changed", share)
+        take([script for script in latest_rolling_upgrade(costs) if script in untried], "a format has changed", left)
     take([script for script in untried if cited[script] & changes.rules], "its rule has changed", left / 2)
-    take(by_age, "it has waited longest", share)
+    take(by_age, "it has waited longest", left)
     return chosen
 
 
