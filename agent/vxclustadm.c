@@ -15,6 +15,7 @@
 #include "agent/adm/adm_coverage.h"
 #include "agent/adm/adm_daemons.h"
 #include "agent/adm/adm_fenced.h"
+#include "agent/adm/adm_leave.h"
 #include "agent/adm/adm_member.h"
 #include "agent/adm/adm_query.h"
 #include "agent/adm/adm_resource.h"
@@ -37,8 +38,10 @@ struct adm_verb {
 static const struct adm_verb adm_verb_table[] = {
 	{ "startnode", adm_startnode, "[-n] [-j SECONDS] [--yield]",
 	  "join the cluster and wait until this node is a member", 0, 0 },
-	{ "stopnode", adm_stopnode, "[-n] [--cancel] [--force] [--timeout SECONDS]",
+	{ "stopnode", adm_stopnode, "[-n] [--cancel] [--force] [--yield] [--timeout SECONDS]",
 	  "leave the cluster when no shared volume is open any more", 0, 0 },
+	{ "maystop", adm_maystop, "[--timeout SECONDS]",
+	  "could this node leave with its exported disks? Exit status 1: not yet", 0, 0 },
 	{ "abortnode", adm_abortnode, "[-n] [--timeout SECONDS] [REASON]",
 	  "leave at once: I/O of this node fails (emergency)", 0, 1 },
 	{ "nodestate", adm_nodestate, "[-v] [--json]", "show the state of this node", 0, 0 },
@@ -142,8 +145,10 @@ static void adm_help(void)
 	       "  -n, --dry-run              say what would change, change nothing\n"
 	       "      --json                 print JSON, for programs\n"
 	       "  -j, --join-timeout SECONDS startnode: the node gives up after that (180)\n"
-	       "      --yield                startnode: return early while the join waits for other nodes to start\n"
+	       "      --yield                startnode: return early while the join waits for other nodes to start;\n"
+	       "                             stopnode: fail instead of waiting, if that holds up Pacemaker\n"
 	       "      --timeout SECONDS      stopnode, abortnode, setmaster: stop waiting (the action continues);\n"
+	       "                             maystop: wait so long for a yes;\n"
 	       "                             daemons: time for each daemon to answer (3 to 10);\n"
 	       "                             with --stop: time to exit before a daemon is killed (30);\n"
 	       "                             resourcestate: time for all answers (15)\n"

@@ -276,6 +276,20 @@
 	X(D61_COPIES, "each host has equally many configuration copies") \
 	X(D62_EXCUSED, "a disk is not stale because its host stopped before the last node") \
 	X(D62_RETURNED, "a close generation counts again for a disk whose host is back") \
+	X(T30_PROOF, "a host that leaves gets only the changes when it returns") \
+	X(T30_STAMP, "a disk must show the close generation of its handover") \
+	X(T30_CARRY, "a later close generation does not hide a missed handover") \
+	X(T30_STOPPED, "the plex of a stopped volume keeps its fast resync too") \
+	X(T31_CLOSE, "hosts that stop together close their groups together") \
+	X(T31_CLOSED, "the views of such a stop leave the closed groups alone") \
+	X(T31_COPIES, "the close gives the hosts that left earlier their copies back") \
+	X(T32_START, "a volume that has waited for a host starts by itself") \
+	X(T32_LOGS, "a join keeps the logs of a volume that waits for a host") \
+	X(T33_CLOSED, "a host that starts late after a close gets only the changes") \
+	X(T33_HEARTBEAT, "a host that starts late after a power loss gets only the changes") \
+	X(T33_COUNT, "its disk must show the heartbeat that the other disks list") \
+	X(R35_STARTING, "a host does not leave while Pacemaker is starting another") \
+	X(R36_RECLAIM, "a host that has lost its local state exports its disks again") \
 	X(R32_WAIT, "a node does not leave while others need its disks") \
 	X(R32_TURN, "one node with exported disks leaves at a time") \
 	X(V194_SCAN, "an I/O error detaches no plex whose disk another node can reach") \

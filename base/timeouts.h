@@ -214,6 +214,11 @@
 #define VX_HANDSHAKE_MS 3000	 /* ... each message of its handshake arrives within this time */
 #define VX_LEAVE_ASK_MS 250	 /* R32: a node with exported disks asks this often whether it may leave, */
 #define VX_LEAVE_UNANSWERED_MS 30000 /* ... and leaves if it gets no answer for so long */
+#define VX_LEAVE_GATHER_MS 1000 /* T31: a leave waits so long for the other nodes to ask too, */
+#define VX_LEAVE_ASKED_MS 3000 /* ... and a node counts as leaving for so long after it has asked */
+#define VX_LEAVE_LOOK_MS 1000 /* R35: a leave that waits asks Pacemaker for its work this often, */
+#define VX_LEAVE_HELD_MS 1500 /* ... stops waiting for the stops of other nodes when it has held them up for so long, */
+#define VX_LEAVE_YIELD_MS 2500 /* ... and gives way after so long */
 #define VX_LEAVE_PERMIT_MS 10000 /* ... no other one may for so long, or until the next view */
 #define VX_SHIP_SETTLE_MS 500	 /* V194: errors on the old paths may still be reported for so long */
 #define VX_QUARANTINE_MS 5000 /* R33: an exported disk that holds up a view for so long counts as failed */

@@ -56,6 +56,9 @@ typedef int adm_verb_fn(const struct adm_options *options, int count, char **wor
 	  "node %s: the cluster has no node of that name or id (vxclustadm nidmap shows them)") \
 	X(STOP_NEEDED, 2024, \
 	  "this node stays in the cluster: after %u s other nodes still need its exported disks (--force leaves anyway)") \
+	X(STOP_YIELDS, 2025, \
+	  "this node stays in the cluster: other nodes need its exported disks, and Pacemaker has work that waits for this stop") \
+	X(MAY_NOT_STOP, 2026, "this node should not be stopped now: %s (--timeout SECONDS waits)") \
 	X(COVERAGE_CIB, 2040, "cannot read Pacemaker's configuration: %s") \
 	X(COVERAGE_DISKS, 2041, "cannot get the list of disks from vxconfigd: %s") \
 	X(COVERAGE_UNKNOWN, 2042, "device %s is not known on this node (vxdisk list shows the devices)") \

@@ -47,7 +47,7 @@ static const struct {
 int vxclustadm_main(int argc, char **argv);
 
 /* The other verbs of vxclustadm would reach the real machine. */
-#define CLUSTER_VERBS "nodestate nidmap setmaster startnode stopnode resourcestate"
+#define CLUSTER_VERBS "nodestate nidmap setmaster startnode stopnode maystop resourcestate"
 
 /* The real function asks in child processes. A simulated daemon answers as long as it runs. */
 WRAP(void, adm_daemons_ask, struct adm_daemon daemon[ADM_DAEMONS], unsigned int limit_ms,

@@ -27,6 +27,7 @@ struct host {
 	char name[32]; /* what gethostname() returns */
 	bool had_twin; /* Another host has had the same name. */
 	bool up;
+	bool is_starting, is_stopping; /* Pacemaker is starting or stopping vxha on it. */
 	bool stays_out; /* Its supervisor does not let it join the cluster. */
 	unsigned int boots;
 	uint64_t booted_us;

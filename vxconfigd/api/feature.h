@@ -29,6 +29,7 @@
 	X(FAILING_DISKS, 25, SPACE_PROTOCOL, "the failing flag") \
 	X(FINE_MARKS, VX_PROTOCOL_FINE_MARKS, SPACE_PROTOCOL, "a fine map in a log") \
 	X(GROUP_MOVES, 25, SPACE_PROTOCOL, "a move between disk groups") \
+	X(HANDOVER, 27, SPACE_PROTOCOL, "the handover of a host that leaves") \
 	X(HEALING, 24, REATTACH_PROTOCOL, NULL) \
 	X(HOST_ABSENCES, 27, SPACE_PROTOCOL, "a record of a host's absence") \
 	X(INSTANT_SNAPSHOTS, 25, SPACE_PROTOCOL, "an instant snapshot") \

@@ -26,6 +26,9 @@ static const char *const verbs[] = {
 	[INTERNAL_INSTANT] = "instant",
 	[INTERNAL_GROUP_MOVE] = "finishmove",
 	[INTERNAL_RELAYOUT] = "relayout",
+	[INTERNAL_HANDOVER] = "handover",
+	[INTERNAL_CLOSE] = "close",
+	[INTERNAL_START] = "startwaiting",
 };
 
 enum internal_verb internal_verb(const Vx__Request *request)

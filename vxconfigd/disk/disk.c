@@ -221,6 +221,13 @@ const struct disk_stamp *disk_stamp_of(void *ctx, const char *diskid)
 	return disk != NULL ? &disk->label.stamp : NULL;
 }
 
+const struct heartbeat_peers *disk_heartbeat_peers_of(void *ctx, const char *diskid)
+{
+	const struct disk *disk = disk_by_id(ctx, diskid);
+
+	return disk != NULL && disk->heartbeat.series != 0 ? &disk->heartbeat_peers : NULL;
+}
+
 struct heartbeat disk_heartbeat_of(void *ctx, const char *diskid)
 {
 	const struct disk *disk = disk_by_id(ctx, diskid);
@@ -427,6 +434,7 @@ static void label_read_run(struct worker_job *job)
 	if (disk->error == 0 && disk->label.dgid[0] != '\0' &&
 	    disk_io_read(io, HEARTBEAT_BLOCK, HEARTBEAT_BLOCKS, blocks) == 0) {
 		disk->heartbeat = heartbeat_decode(blocks, disk->label.diskid);
+		heartbeat_decode_peers(blocks, disk->label.diskid, &disk->heartbeat_peers);
 	}
 	if (disk->error == 0 && disk->label.dgid[0] != '\0') {
 		(void)disk_io_read_lease(io, disk_label_lease_block(&disk->label.layout), disk->label.diskid,

@@ -45,6 +45,7 @@ struct disk {
 	uint32_t sector_bytes;
 	struct disk_label read_label; /* the same as label, but kept for a copy too */
 	struct heartbeat heartbeat; /* of a disk in a group (D31) */
+	struct heartbeat_peers heartbeat_peers; /* the list beside it (T33) */
 	struct lease_pair lease; /* the same (D41) */
 	bool truncated; /* -VX_E_CORRUPT: the label is valid, and the device is too small for it */
 	struct salvaged_ids salvaged; /* of a device without a label */
@@ -109,6 +110,8 @@ bool disk_is_seen_or_hangs(void *ctx, const char *diskid);
 const struct disk_stamp *disk_stamp_of(void *ctx, const char *diskid);
 /* Returns the heartbeat that the last scan read, or none. ctx is the set. */
 struct heartbeat disk_heartbeat_of(void *ctx, const char *diskid);
+/* The same for the list beside it, or NULL. */
+const struct heartbeat_peers *disk_heartbeat_peers_of(void *ctx, const char *diskid);
 /* Returns a device that has the disk's label but is not used (D26); NULL: there is none. */
 const struct disk *disk_copy_of(const struct disk_set *set, const char *diskid);
 /* Returns true if the label of a disk lacks the WWID that it could record. */

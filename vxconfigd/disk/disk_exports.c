@@ -186,6 +186,17 @@ static const struct disk *own_disk(const struct disk_set *set, const char *diski
 	return NULL;
 }
 
+bool disk_lacks_export(const struct disk_set *set, const char *diskid)
+{
+	for (size_t i = 0; set->memory != NULL && memory_exported_at(set->memory, i) != NULL; i++) {
+		if (strcmp(memory_exported_at(set->memory, i), diskid) == 0) {
+			return false;
+		}
+	}
+	return set->memory != NULL && own_disk(set, diskid) != NULL &&
+	       disk_exporter(set, diskid)[0] == '\0';
+}
+
 void disk_offer(const struct disk_set *set, const char *diskid, Vx__Exports *exports)
 {
 	const struct disk *disk = own_disk(set, diskid);

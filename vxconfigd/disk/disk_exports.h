@@ -35,5 +35,7 @@ void disk_set_exported(struct disk_set *set, const char *diskid, bool is_exporte
 Vx__Exports *disk_own_exports(const struct disk_set *set, const Vx__Exports *before);
 /* V194: adds a shared disk to that list, if this node has a path to it. */
 void disk_offer(const struct disk_set *set, const char *diskid, Vx__Exports *exports);
+/* Returns true if this node has the disk, and neither it nor another node exports it. */
+bool disk_lacks_export(const struct disk_set *set, const char *diskid);
 
 #endif

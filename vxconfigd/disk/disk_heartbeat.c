@@ -29,6 +29,7 @@ struct disk_heartbeat {
 	char path[PATH_MAX], udid[UDID_SIZE], diskid[DISK_ID_SIZE], dgid[DISK_ID_SIZE];
 	uint64_t identity[2], new_series;
 	struct heartbeat known, written;
+	struct heartbeat_peers peers;
 	int error;
 };
 
@@ -121,7 +122,7 @@ static int beat_write(struct disk_heartbeat *writer, uint8_t *blocks)
 	}
 	writer->written = heartbeat_next(heartbeat_decode(pair, writer->diskid), writer->known,
 					 writer->new_series);
-	heartbeat_encode(writer->written, writer->diskid, pair);
+	heartbeat_encode(writer->written, &writer->peers, writer->diskid, pair);
 	if (writer->written.series == writer->new_series) {
 		return write_durably(writer->io, pair, 0, HEARTBEAT_BLOCKS);
 	}
@@ -176,8 +177,9 @@ static void beat_submit(struct disk_heartbeat *writer, const struct disk *disk)
 }
 
 void disk_heartbeat_write(struct disk_heartbeat *writer, const struct disk *disk,
-			  struct heartbeat known)
+			  struct heartbeat known, const struct heartbeat_peers *peers)
 {
+	writer->peers = *peers;
 	writer->only_reads = false;
 	writer->known = known;
 	writer->new_series = id_make_u64();

@@ -30,7 +30,7 @@ bool disk_heartbeat_is_busy(const struct disk_heartbeat *writer);
  * unless the label is still that of this disk in its disk group. The writer must not be busy.
  */
 void disk_heartbeat_write(struct disk_heartbeat *writer, const struct disk *disk,
-			  struct heartbeat known);
+			  struct heartbeat known, const struct heartbeat_peers *peers);
 /* The same without the write: done gets the heartbeat that the disk has. */
 void disk_heartbeat_read(struct disk_heartbeat *writer, const struct disk *disk);
 

@@ -17,7 +17,7 @@
 #include "vxconfigd/format/disk_label.h"
 
 #define BLOCK_MAJOR 1
-#define BLOCK_MINOR 4
+#define BLOCK_MINOR 5
 
 /* X(name, magic of 8 characters) */
 #define BLOCK_KINDS(X) \

@@ -15,7 +15,34 @@ bool heartbeat_fits(const struct private_layout *layout)
 	       layout->body_block[1] >= end && layout->journal_block >= end;
 }
 
-static struct heartbeat block_decode(const uint8_t *block, const char *diskid)
+static void peers_decode(struct cursor *cursor, struct heartbeat_peers *out_peers)
+{
+	out_peers->epoch = cursor_get(cursor, 8);
+	out_peers->count = (size_t)cursor_get(cursor, 8);
+	if (out_peers->count > HEARTBEAT_PEERS_MAX) {
+		out_peers->count = 0;
+		cursor->bad = !cursor->newer;
+	}
+	for (size_t i = 0; i < out_peers->count; i++) {
+		out_peers->peer[i].dm_rid = cursor_get(cursor, 8);
+		out_peers->peer[i].beat.series = cursor_get(cursor, 8);
+		out_peers->peer[i].beat.count = cursor_get(cursor, 8);
+	}
+}
+
+static void peers_encode(struct cursor *cursor, const struct heartbeat_peers *peers)
+{
+	cursor_put(cursor, peers->epoch, 8);
+	cursor_put(cursor, peers->count, 8);
+	for (size_t i = 0; i < peers->count; i++) {
+		cursor_put(cursor, peers->peer[i].dm_rid, 8);
+		cursor_put(cursor, peers->peer[i].beat.series, 8);
+		cursor_put(cursor, peers->peer[i].beat.count, 8);
+	}
+}
+
+static struct heartbeat block_decode(const uint8_t *block, const char *diskid,
+				     struct heartbeat_peers *out_peers)
 {
 	struct block_head head;
 	struct cursor cursor;
@@ -27,14 +54,16 @@ static struct heartbeat block_decode(const uint8_t *block, const char *diskid)
 
 	struct heartbeat beat = { .series = cursor_get(&cursor, 8), .count = head.sequence };
 
+	peers_decode(&cursor, out_peers);
 	cursor_get_zero(&cursor, VX_BLOCK);
 	return cursor.bad ? (struct heartbeat){ 0 } : beat;
 }
 
 struct heartbeat heartbeat_decode(const uint8_t *blocks, const char *diskid)
 {
-	struct heartbeat even = block_decode(blocks, diskid);
-	struct heartbeat odd = block_decode(blocks + VX_BLOCK, diskid);
+	struct heartbeat_peers unused;
+	struct heartbeat even = block_decode(blocks, diskid, &unused);
+	struct heartbeat odd = block_decode(blocks + VX_BLOCK, diskid, &unused);
 	struct heartbeat newer = even.count > odd.count ? even : odd;
 	struct heartbeat older = even.count > odd.count ? odd : even;
 
@@ -45,7 +74,20 @@ struct heartbeat heartbeat_decode(const uint8_t *blocks, const char *diskid)
 	return newer;
 }
 
-void heartbeat_encode(struct heartbeat beat, const char *diskid, uint8_t *out_blocks)
+void heartbeat_decode_peers(const uint8_t *blocks, const char *diskid,
+			    struct heartbeat_peers *out_peers)
+{
+	const struct heartbeat beat = heartbeat_decode(blocks, diskid);
+
+	out_peers->count = 0;
+	if (beat.series != 0) {
+		(void)block_decode(blocks + beat.count % HEARTBEAT_BLOCKS * VX_BLOCK, diskid,
+				   out_peers);
+	}
+}
+
+void heartbeat_encode(struct heartbeat beat, const struct heartbeat_peers *peers,
+		      const char *diskid, uint8_t *out_blocks)
 {
 	for (uint64_t back = 0; back < HEARTBEAT_BLOCKS; back++) {
 		uint64_t count = beat.count - back;
@@ -53,6 +95,9 @@ void heartbeat_encode(struct heartbeat beat, const char *diskid, uint8_t *out_bl
 		struct cursor cursor = block_begin(block, VX_BLOCK);
 
 		cursor_put(&cursor, beat.series, 8);
+		if (peers != NULL && peers->count > 0) {
+			peers_encode(&cursor, peers);
+		}
 		block_seal(BLOCK_HEARTBEAT, count, diskid, block, VX_BLOCK);
 	}
 }

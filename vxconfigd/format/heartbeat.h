@@ -9,6 +9,7 @@
 #define VX_VXCONFIGD_FORMAT_HEARTBEAT_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "vxconfigd/format/disk_label.h"
@@ -21,13 +22,29 @@ struct heartbeat {
 	uint64_t count;
 };
 
+#define HEARTBEAT_PEERS_MAX 32
+
+/* T33: the latest heartbeats that the master had written to the disks of other hosts. */
+struct heartbeat_peers {
+	uint64_t epoch; /* of the configuration */
+	size_t count;
+	struct {
+		uint64_t dm_rid;
+		struct heartbeat beat;
+	} peer[HEARTBEAT_PEERS_MAX];
+};
+
 /* Returns false if the label gives the heartbeat's blocks to something else. */
 bool heartbeat_fits(const struct private_layout *layout);
 
 /* Returns the newer heartbeat, or none unless the blocks have two consecutive ones of the disk. */
 struct heartbeat heartbeat_decode(const uint8_t *blocks, const char *diskid);
-/* Puts this heartbeat into the block count % 2, and its predecessor into the other one. */
-void heartbeat_encode(struct heartbeat beat, const char *diskid, uint8_t *out_blocks);
+/* Puts this heartbeat into the block count % 2, and its predecessor into the other one. peers may be NULL. */
+void heartbeat_encode(struct heartbeat beat, const struct heartbeat_peers *peers,
+		      const char *diskid, uint8_t *out_blocks);
+/* Reads the list beside the heartbeat that heartbeat_decode() returns. */
+void heartbeat_decode_peers(const uint8_t *blocks, const char *diskid,
+			    struct heartbeat_peers *out_peers);
 
 /* Returns true if found is wanted, or a later heartbeat of the same series. */
 bool heartbeat_reaches(struct heartbeat found, struct heartbeat wanted);

@@ -90,3 +90,31 @@ void closing_stamp(struct configd *configd, const Vx__Config *config, bool (*goe
 	setback_free(&setback);
 	closing_round(closing);
 }
+
+void closing_add_handovers(struct group_labels *labels, const Vx__Config *before, const Vx__Config *after)
+{
+	struct disk_set *disks = labels->configd->disks;
+	struct setback setback = { 0 };
+
+	if (!after->dg->fss) {
+		return;
+	}
+	setback.last = setback_last(before, disk_stamp_of, disks);
+	for_each_disk (dm, after) {
+		static const struct disk_stamp none;
+
+		if (dm->handover == NULL || dm->handover->number <= before->next_rid) {
+			continue;
+		}
+
+		const struct disk_stamp stamp = {
+			.epoch = after->epoch,
+			.seq = after->seq,
+			.next_rid = dm->handover->number,
+			.doubt_rid = setback_doubt_rid(&setback, config_dm_rid(before, dm->rid),
+						       disk_stamp_of(disks, dm->diskid) ?: &none),
+		};
+
+		group_labels_stamp(labels, after->dg->dgid, dm->diskid, &stamp);
+	}
+}

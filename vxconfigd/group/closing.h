@@ -11,6 +11,7 @@
 #include "vxha.pb-c.h"
 
 struct configd;
+struct group_labels;
 
 /*
  * Stamps the disks of config that are seen, as of that content, which is copied. A disk that cannot be written is logged, and
@@ -18,5 +19,8 @@ struct configd;
  */
 void closing_stamp(struct configd *configd, const Vx__Config *config, bool (*goes_on)(void *ctx),
 		   void (*done)(void *ctx), void *ctx);
+
+/* T30: adds the close generations of the disks that hand over in the change from before to after. */
+void closing_add_handovers(struct group_labels *labels, const Vx__Config *before, const Vx__Config *after);
 
 #endif

@@ -4,6 +4,7 @@
 #define VX_VXCONFIGD_GROUP_CONTEXT_H
 
 #include "vxconfigd/group/configd.h"
+#include "vxconfigd/group/leaving.h"
 
 struct group_context {
 	TAILQ_HEAD(, group_load_call) loads; /* unanswered, oldest first */
@@ -15,6 +16,7 @@ struct group_context {
 	Vx__Exports *exports;  /* that vxiod was last given; NULL: none yet */
 	bool exports_are_open; /* it has opened them all */
 	struct backups *backups;
+	struct leaving leaving;
 };
 
 #endif

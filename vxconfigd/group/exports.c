@@ -8,10 +8,13 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/model/volume.h"
+#include "base/mutant.h"
 #include "base/proto.h"
+#include "vxconfigd/api/feature.h"
 #include "vxconfigd/disk/disk_exports.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/placement/hosts.h"
 
 struct exports_call {
@@ -94,8 +97,35 @@ static bool exports_call(struct exports_call call, bool repeats)
 	return true;
 }
 
+bool exports_reclaim(struct configd *configd, const Vx__Config *config)
+{
+	bool has_reclaimed = false;
+
+	if (configd->is_private || !config->dg->fss || !configd->cluster.has_key ||
+	    LIFE_MUTANT(R36_RECLAIM)) {
+		return false;
+	}
+	for_each_disk (dm, config) {
+		if (!dm->removed && strcmp(dm->host, configd->cluster.node) == 0 &&
+		    disk_lacks_export(configd->disks, dm->diskid)) {
+			log_notice("dg=%s disk %s is exported again: the disk group has it as a disk "
+				   "of this node, whose local state does not",
+				   config->dg->name, dm->name);
+			disk_set_exported(configd->disks, dm->diskid, true, NULL, NULL);
+			has_reclaimed = true;
+		}
+	}
+	return has_reclaimed;
+}
+
 void exports_update(struct configd *configd)
 {
+	for (const struct group *group = TAILQ_FIRST(&configd->groups); group != NULL;
+	     group = TAILQ_NEXT(group, next)) {
+		if (!group->gone && group->config != NULL) {
+			(void)exports_reclaim(configd, group->config);
+		}
+	}
 	if (!configd->is_private) {
 		(void)exports_call((struct exports_call){ .configd = configd },
 				   !configd->group_context->exports_are_open);
@@ -108,6 +138,19 @@ void exports_send(struct configd *configd, void (*done)(void *ctx, int error, co
 	if (!exports_call((struct exports_call){ .configd = configd, .done = done, .ctx = ctx },
 			  true)) {
 		done(ctx, 0, "");
+	}
+}
+
+void exports_open_group(const struct configd *configd, const Vx__Config *found, uint64_t epoch,
+			uint64_t seq, Vx__Config *config)
+{
+	const struct handover_disks disks = { disk_stamp_of, disk_heartbeat_peers_of,
+					      configd->disks };
+
+	if (!configd->is_private && config->dg->fss &&
+	    protocol_has(configd->cluster.view->protocol, FEATURE_HANDOVER)) {
+		handover_open(found, (struct disk_stamp){ .epoch = epoch, .seq = seq }, &disks,
+			      config);
 	}
 }
 

@@ -32,10 +32,12 @@ static void log_attaches(const Vx__Config *before, const Vx__Config *after)
 		}
 		log_relocated(before, after, plex);
 		if (plex_is_attaching(plex)) {
-			log_notice("dg=%s plex=%s is being attached: %s", after->dg->name,
+			log_notice("dg=%s plex=%s is being attached: %s%s%s", after->dg->name,
 				   plex->name,
 				   plex->since != 0 ? "only the changed regions are copied"
-						    : "it is copied in full");
+						    : "it is copied in full",
+				   plex->full_copy != NULL ? ", because " : "",
+				   plex->full_copy != NULL ? plex->full_copy->reason : "");
 		}
 	}
 }

@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 
+#include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/volume/moves.h"
@@ -57,5 +58,6 @@ void config_follow(const Vx__Config *before, Vx__Config *after)
 	instant_follow(before, after);
 	since_follow(before, after);
 	reattach_follow(after);
+	handover_follow(after);
 	resume_follow(before, after);
 }

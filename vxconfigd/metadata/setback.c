@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/placement/hosts.h"
@@ -21,8 +22,7 @@ static bool stamp_is_older(const struct disk_stamp *a, const struct disk_stamp *
 	return a->epoch != b->epoch ? a->epoch < b->epoch : a->seq < b->seq;
 }
 
-/* The newest that was on all disks; zeroes if there is none. */
-static struct disk_stamp setback_last(const Vx__Config *config, setback_stamp_of *stamp_of, void *ctx)
+struct disk_stamp setback_last(const Vx__Config *config, setback_stamp_of *stamp_of, void *ctx)
 {
 	struct disk_stamp last = { 0 };
 
@@ -41,6 +41,10 @@ uint64_t setback_doubt_rid(const struct setback *setback, const Vx__Dm *dm, cons
 	bool is_stale = stamp_is_older(stamp, &setback->last) && !host_was_absent_at(dm, setback->last.next_rid);
 	uint64_t missed = is_stale ? setback->last.next_rid : 0;
 
+	if (dm->handover != NULL && stamp->next_rid < dm->handover->number && missed < dm->handover->number &&
+	    !LIFE_MUTANT(T30_CARRY)) {
+		missed = dm->handover->number;
+	}
 	return missed > stamp->doubt_rid ? missed : stamp->doubt_rid; /* a restored label may doubt more (D34) */
 }
 
@@ -70,6 +74,31 @@ static void setback_add_disk(struct setback *setback, const Vx__Config *config, 
 	}
 }
 
+static bool plex_shows_handover(const struct setback *setback, const Vx__Config *config, const Vx__Plex *plex,
+				setback_stamp_of *stamp_of, void *ctx)
+{
+	for_each_subdisk_of (sd, config, plex) {
+		const Vx__Dm *dm = subdisk_disk(config, sd);
+		const struct disk_stamp *stamp = stamp_of(ctx, dm->diskid);
+
+		if (stamp == NULL || stamp->next_rid < plex->handover->number ||
+		    setback_doubt_rid(setback, dm, stamp) >= plex->handover->number) {
+			return LIFE_MUTANT(T30_STAMP);
+		}
+	}
+	return true;
+}
+
+bool setback_proves(const struct setback *setback, const Vx__Plex *plex)
+{
+	for (size_t i = 0; i < setback->proven_count; i++) {
+		if (setback->proven_rid[i] == plex->rid) {
+			return !LIFE_MUTANT(T30_PROOF);
+		}
+	}
+	return false;
+}
+
 void setback_find(const Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, struct setback *out_setback)
 {
 	*out_setback = (struct setback){ .last = setback_last(config, stamp_of, ctx) };
@@ -81,11 +110,17 @@ void setback_find(const Vx__Config *config, setback_stamp_of *stamp_of, void *ct
 					 setback_doubt_rid(out_setback, config->dm[i], stamp));
 		}
 	}
+	for_each_plex (plex, config) {
+		if (plex->handover != NULL && plex_shows_handover(out_setback, config, plex, stamp_of, ctx)) {
+			PROTO_ADD(out_setback->proven_rid, out_setback->proven_count, plex->rid);
+		}
+	}
 }
 
 void setback_free(struct setback *setback)
 {
 	free(setback->plex_rid);
+	free(setback->proven_rid);
 	*setback = (struct setback){ 0 };
 }
 

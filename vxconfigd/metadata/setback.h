@@ -17,6 +17,8 @@
 struct setback {
 	uint64_t *plex_rid; /* owned */
 	size_t count;
+	uint64_t *proven_rid; /* owned: the plexes whose disks show their handover (T30) */
+	size_t proven_count;
 	struct disk_stamp last; /* the newest that was on all disks */
 };
 
@@ -26,6 +28,10 @@ typedef const struct disk_stamp *setback_stamp_of(void *ctx, const char *diskid)
 /* Logs each plex that it finds. */
 void setback_find(const Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, struct setback *out_setback);
 void setback_free(struct setback *setback);
+/* Returns the newest close generation that was on all disks; zeroes if there is none. */
+struct disk_stamp setback_last(const Vx__Config *config, setback_stamp_of *stamp_of, void *ctx);
+/* T30: returns true if the plex has all that it had when its host handed over. */
+bool setback_proves(const struct setback *setback, const Vx__Plex *plex);
 /* On the disk with that stamp, what was made and filled under a lower number is in doubt. */
 uint64_t setback_doubt_rid(const struct setback *setback, const Vx__Dm *dm, const struct disk_stamp *stamp);
 

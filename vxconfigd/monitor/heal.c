@@ -19,9 +19,11 @@
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/disk_access.h"
+#include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/volume/reattach.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/heal_group.h"
+#include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/relayouts.h"
 
 struct heal {
@@ -123,6 +125,10 @@ static void disks_refresh(struct heal_group *heal, const struct group *group, ui
 			disk->history = old->history;
 			disk->backoff_logged = old->backoff_logged;
 		}
+		if (dm->handover != NULL && (old == NULL || old->handover != dm->handover->number)) {
+			disk->history.reattaches = 0; /* T30: the last reattach has lasted. */
+		}
+		disk->handover = dm->handover != NULL ? dm->handover->number : 0;
 		heal_disk_set_failing(&disk->history, failing_reason_of(dm), now_ms);
 		if (!disk->has_failed_plex || dm->removed) {
 			disk->has_failed_plex = false;
@@ -186,6 +192,24 @@ static bool repair_is_due(const struct heal_group *heal)
 	return false;
 }
 
+/* T32. A start that was refused is repeated when the configuration has changed, or after a while. */
+static void volumes_start_waiting(struct heal_group *heal, const struct group *group)
+{
+	const Vx__Config *config = group->config;
+
+	if (clock_ms() < heal->start_ms && config->seq == heal->start_seq) {
+		return;
+	}
+	for_each_volume (vol, config) {
+		if (handover_volume_is_due(config, vol, disk_is_seen, heal->configd->disks)) {
+			heal->start_ms = clock_ms() + VX_LOOKOUT_MS;
+			heal->start_seq = config->seq;
+			internal_for_group(group, INTERNAL_START);
+			return;
+		}
+	}
+}
+
 static void group_tick(struct heal_group *heal, bool has_same_members)
 {
 	struct configd *configd = heal->configd;
@@ -222,6 +246,9 @@ static void group_tick(struct heal_group *heal, bool has_same_members)
 	}
 	if (heal->settings->heartbeat) {
 		heartbeats_write(&heal->heartbeats, group, repair_is_due(heal));
+	}
+	if (is_fss) {
+		volumes_start_waiting(heal, group);
 	}
 	if (heal->pass == NULL) {
 		heal_pass_begin(heal, group);

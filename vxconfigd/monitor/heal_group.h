@@ -14,6 +14,7 @@ struct heal_settings {
 struct heal_entry {
 	char diskid[DISK_ID_SIZE];
 	struct heal_disk history;
+	uint64_t handover; /* the number of its last one */
 	bool has_failed_plex;
 	bool backoff_logged;
 };
@@ -31,6 +32,7 @@ struct heal_group {
 
 	struct heal_pass *pass;		 /* NULL: none is under way */
 	uint64_t asked_epoch, asked_seq; /* the configuration for which proofs were last sought */
+	uint64_t start_ms, start_seq;	 /* no waiting volume is started before then, at that seq */
 	uint64_t failed_ms;		 /* when a disk last got its first failed plex */
 	uint64_t check_ms;		 /* the nodes are not asked for their disks before then */
 	uint64_t relocate_ms; /* a relocation that was refused is not repeated before then */

@@ -210,6 +210,7 @@ static bool plex_may_reattach(const struct heal_pass *pass, const Vx__Config *co
 		const struct heal_entry *disk = heal_group_disk(pass->heal, diskid);
 
 		if (disk == NULL || reach_of(pass->paths, diskid) != REACH_ALL ||
+		    server_host_is_leaving(pass->heal->configd, subdisk_disk(config, sd)->host) ||
 		    !heal_may_reattach(&disk->history, clock_ms())) {
 			return false;
 		}
@@ -305,7 +306,7 @@ static void pass_scan(struct heal_pass *pass)
 
 static bool plex_needs_proof(const Vx__Config *config, const Vx__Plex *plex)
 {
-	return plex_is_detached_by_failure(plex) && plex->since != 0 &&
+	return plex_is_detached_by_failure(plex) && plex->since != 0 && plex->handover == NULL &&
 	       !plex_has_proof(config, plex);
 }
 

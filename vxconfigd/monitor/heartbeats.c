@@ -135,7 +135,30 @@ static void beat_notice_late(struct heartbeat_disk *disk)
 	}
 }
 
-static void beat_write(struct heartbeat_disk *disk, const struct group *group, bool has_proofs)
+/* T33: each disk lists the exported disks that follow it, so the lists together cover a large group. */
+static void peers_list(const struct heartbeat_list *list, const Vx__Config *config, size_t index,
+		       struct heartbeat_peers *out_peers)
+{
+	*out_peers = (struct heartbeat_peers){ .epoch = config->epoch };
+	for (size_t i = 1;
+	     config->dg->fss && i < config->n_dm && out_peers->count < HEARTBEAT_PEERS_MAX; i++) {
+		const Vx__Dm *dm = config->dm[(index + i) % config->n_dm];
+		const struct heartbeat_history *history =
+			dm->host[0] != '\0' && strcmp(dm->host, config->dm[index]->host) != 0
+				? heartbeats_history(list, dm->diskid)
+				: NULL;
+
+		if (history != NULL && !history->interrupted && history->suspect_rid == 0 &&
+		    history->run[0].last.series != 0 &&
+		    clock_ms() - history->run[0].last_begin_ms <= VX_HEARTBEAT_GAP_MS) {
+			out_peers->peer[out_peers->count].dm_rid = dm->rid;
+			out_peers->peer[out_peers->count++].beat = history->run[0].last;
+		}
+	}
+}
+
+static void beat_write(struct heartbeat_disk *disk, const struct group *group, bool has_proofs,
+		       const struct heartbeat_peers *peers)
 {
 	const struct disk *device = disk_by_id(group->configd->disks, disk->diskid);
 	struct heartbeat known = disk->history.run[0].last;
@@ -155,7 +178,7 @@ static void beat_write(struct heartbeat_disk *disk, const struct group *group, b
 	/* A new master continues the series on the disk, unless the records know a higher count. */
 	known = known.series != 0 ? known : device->heartbeat;
 	disk_heartbeat_write(disk->writer, device,
-			     has_proofs ? proofs_raise(group->config, known) : known);
+			     has_proofs ? proofs_raise(group->config, known) : known, peers);
 }
 
 /* Returns a flag for each entry of config->dm. The caller frees them. */
@@ -207,9 +230,11 @@ void heartbeats_write(struct heartbeat_list *list, const struct group *group, bo
 		if ((wanted[i] || dm->nconfig || dm->failing || to_all_disks) && !dm->removed) {
 			struct heartbeat_disk *disk =
 				beat_find(list, dm->diskid) ?: beat_create(list, group, dm);
+			struct heartbeat_peers peers;
 
 			disk->wanted = true;
-			beat_write(disk, group, has_proofs);
+			peers_list(list, config, i, &peers);
+			beat_write(disk, group, has_proofs, &peers);
 		}
 	}
 	free(wanted);

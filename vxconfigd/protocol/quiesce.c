@@ -70,6 +70,19 @@ static bool volume_gives_up_mirror(const Vx__Config *before, const Vx__Config *a
 	return false;
 }
 
+/* T30: the plex must have every write before its disks get their close generation. */
+static bool volume_hands_over(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *was)
+{
+	for (size_t i = 0; after->dg->fss && i < after->n_plex; i++) {
+		const Vx__Plex *plex = after->plex[i];
+
+		if (plex->vol_rid == was->rid && plex->handover != NULL && plex->handover->number > before->next_rid) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* V162: new logs take the place of its logs, and know nothing of differences between its mirrors. */
 static bool volume_is_converted(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *was)
 {
@@ -94,7 +107,8 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 		if (was != NULL && (snapshot_mirrors_are_restored(before, after, was) || volume_is_converted(before, after, was))) {
 			PROTO_ADD(suspend->split_rid, suspend->n_split_rid, was->rid);
 		}
-		if (was != NULL && (volume_needs_saving(before, after, was, is) || volume_gives_up_mirror(before, after, was))) {
+		if (was != NULL && (volume_needs_saving(before, after, was, is) || volume_gives_up_mirror(before, after, was) ||
+				    volume_hands_over(before, after, was))) {
 			PROTO_ADD(suspend->saved_rid, suspend->n_saved_rid, was->rid);
 		}
 		if (was == NULL || is == NULL) {

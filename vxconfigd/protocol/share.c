@@ -14,6 +14,9 @@
 
 bool share_allows(const Vx__Request *request)
 {
+	if (internal_verb(request) == INTERNAL_HANDOVER || internal_verb(request) == INTERNAL_CLOSE) {
+		return false; /* They write labels. */
+	}
 	if (request_flags(request).dry_run || internal_verb(request) == INTERNAL_GROUP_MOVE) {
 		return false;
 	}

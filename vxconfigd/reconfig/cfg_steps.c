@@ -10,6 +10,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/group/leaving.h"
 #include "vxconfigd/monitor/copies_keep.h"
 #include "vxconfigd/monitor/gone.h"
 #include "vxconfigd/protocol/endings.h"
@@ -205,6 +206,7 @@ static void steps_drop_shared(struct configd *configd, const char *reason)
 	steps_forget(&configd->steps->leave);
 	takeover_cancel(configd);
 	survey_forget_looked(configd);
+	leaving_forget_closed(configd);
 	configd->steps->exits++;
 	request_give_up(configd, reason);
 	relay_give_up(configd, reason);

@@ -13,6 +13,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/identity_report.h"
+#include "vxconfigd/group/leaving.h"
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/protocol/endings.h"
 #include "vxconfigd/monitor/lookout.h"
@@ -134,7 +135,7 @@ static void exchange_add_disk_groups(struct configd *configd, Vx__CfgState *stat
 {
 	for (size_t i = 0; i < disk_count(configd->disks); i++) {
 		const struct disk *disk = disk_at(configd->disks, i);
-		bool ours = group_owns_label(configd, &disk->label);
+		bool ours = group_owns_label(configd, &disk->label) && !leaving_keeps_closed(configd, disk->label.dgid);
 		struct memory_group known = { .epoch = 0 }, rival;
 		Vx__GroupState *group;
 		bool eligible = configd->is_private ? ours && private_is_expected(configd, disk->label.dgid) :
@@ -255,6 +256,13 @@ static void exchange_on_state(struct configd *configd, uint32_t from, const Vx__
 		return;
 	}
 	gone_hear(configd, state);
+	for (size_t i = 0; i < state->n_group; i++) {
+		if (state->group[i]->ours && !state->group[i]->have &&
+		    leaving_keeps_closed(configd, state->group[i]->dgid)) { /* T31 */
+			leaving_forget_closed(configd);
+			clust_ask_view(configd->clust, "a node wants a disk group that was closed");
+		}
+	}
 	if (configd->steps->decided) { /* it was started again meanwhile: as one that comes back */
 		peer->join = !peer->ready;
 		peer->join_serial = 0;
@@ -382,6 +390,8 @@ void steps_on_message(struct configd *configd, uint32_t from, const Vx__CfgMsg *
 		rejoin_on_ready(configd, from, msg->ready);
 	} else if (msg->body_case == VX__CFG_MSG__BODY_ACCESS) {
 		disk_access_receive(configd, from, msg->access);
+	} else if (msg->body_case == VX__CFG_MSG__BODY_LEAVE_WAIT) {
+		leaving_on_wait(configd, msg->leave_wait);
 	} else if (msg->body_case == VX__CFG_MSG__BODY_RANKS) {
 		disk_set_learn(configd->disks, msg->ranks, cview_name(&configd->cluster, from));
 	} else if (msg->body_case == VX__CFG_MSG__BODY_JOIN) {

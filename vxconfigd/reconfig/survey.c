@@ -13,6 +13,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/group/exports.h"
+#include "vxconfigd/group/leaving.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/group/closing.h"
@@ -235,6 +236,9 @@ static void survey_on_looked(void *ctx, struct copies_found *found)
 	struct survey *survey = item->survey;
 	struct configd *configd = survey->configd;
 
+	if (found->config != NULL && exports_reclaim(configd, found->config)) {
+		exports_update(configd);
+	}
 	look_add_group(survey->look, item->dgid, found->config, configd->cluster.cluster,
 		       survey_label, configd->disks);
 	if (found->config != NULL) {
@@ -318,7 +322,7 @@ static void survey_group(struct survey *survey, const struct disk_label *label)
 static bool survey_is_ours(struct configd *configd, const struct disk *disk)
 {
 	return disk->error == 0 && !disk->duplicate && group_owns_label(configd, &disk->label) &&
-	       (!configd->is_private || private_is_expected(configd, disk->label.dgid));
+	       !leaving_keeps_closed(configd, disk->label.dgid) && (!configd->is_private || private_is_expected(configd, disk->label.dgid));
 }
 
 static int survey_compare(const void *a, const void *b)

@@ -222,8 +222,15 @@ void takeover_store(struct takeover_group *item)
 	if (takeover_by_sight(item)) {
 		copies_place_drop(item->config, disk_is_writable, configd->disks);
 	}
+
+	Vx__Config *found = !item->runs && item->config->dg->fss ? proto_clone(item->config) : NULL;
+
 	takeover_leave_out(item->config, view, takeover_by_sight(item), item->runs, disk_is_seen,
 			   configd->disks);
+	if (found != NULL) {
+		exports_open_group(configd, found, item->decision.base_epoch, item->decision.base_seq, item->config);
+		proto_free(found);
+	}
 	exports_record_hosts(configd, item->config);
 	item->config->seq = item->decision.seq;
 	if (item->decision.pending && !item->decision.complete &&

@@ -244,6 +244,7 @@ static int import_propose(struct import *import, Vx__Config *config, bool is_new
 
 	losses_leave_out(config, disk_is_seen, configd->disks, false);
 	sites_follow(trusted, config);
+	exports_open_group(configd, trusted, config->epoch, config->seq, config);
 	proto_free(trusted);
 	moves_follow(config);
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */

@@ -16,6 +16,7 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/plan/plan_event.h"
 #include "vxconfigd/plan/plan_guard.h"
+#include "vxconfigd/plan/plan_handover.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/disk/plan_health.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
@@ -245,7 +246,7 @@ static int request_plan_group_move(struct request *req)
 /* ---- requests of vxconfigd itself ---- */
 
 static int request_plan_healing(struct request *req, enum internal_verb verb, const struct setback *setback,
-				uint64_t vol_rid, struct plan **out_plan)
+				uint64_t operand, struct plan **out_plan)
 {
 	struct plan_env env;
 	Vx__DiskInfo **disk;
@@ -257,7 +258,10 @@ static int request_plan_healing(struct request *req, enum internal_verb verb, co
 	env.disk_count = count;
 	env.setback = *setback;
 	rc = verb == INTERNAL_FINISH ? plan_snapshot_finish(request_base(req), &env, out_plan, req->reply) :
-	     verb == INTERNAL_RELAYOUT ? plan_relayout_next(request_base(req), &env, vol_rid, out_plan) :
+	     verb == INTERNAL_RELAYOUT ? plan_relayout_next(request_base(req), &env, operand, out_plan) :
+	     verb == INTERNAL_HANDOVER ? plan_hand_over(request_base(req), &env,
+							cview_name(&req->configd->cluster, (uint32_t)operand), out_plan) :
+	     verb == INTERNAL_START  ? plan_start_waiting(request_base(req), &env, out_plan) :
 	     verb == INTERNAL_MAPS   ? plan_maps_convert(request_base(req), &env, out_plan) :
 				       req->configd->ops->plan_healing(req->group, verb, request_base(req), &env, out_plan);
 	request_disks_free(disk, count);
@@ -270,7 +274,7 @@ static int request_plan_healing(struct request *req, enum internal_verb verb, co
  */
 static unsigned int request_purpose(enum internal_verb verb)
 {
-	if (verb == INTERNAL_PLEXERROR || verb == INTERNAL_GONE) {
+	if (verb == INTERNAL_PLEXERROR || verb == INTERNAL_GONE || verb == INTERNAL_HANDOVER || verb == INTERNAL_START) {
 		return PURPOSE_FEWER_MIRRORS | PURPOSE_FAILING_DISKS;
 	}
 	return verb == INTERNAL_SYNCED ? PURPOSE_FAILING_DISKS : 0;
@@ -373,6 +377,11 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		rc = plan_unreadable(request_base(req), rid[0], (struct sector_range){ rid[1], rid[1] + rid[2] },
 				     verb == INTERNAL_UNREADABLE, &plan);
 		break;
+	case INTERNAL_CLOSE:
+		rc = plan_close(request_base(req), &plan);
+		break;
+	case INTERNAL_HANDOVER:
+	case INTERNAL_START:
 	case INTERNAL_FINISH:
 	case INTERNAL_MAPS:
 	case INTERNAL_MARK:
@@ -401,11 +410,12 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 				   request->command_line, vx_strerror(rc));
 	}
 	req->plan = plan;
-	rc = plan_guard_automatic(request_base(req), setback, plan, request_purpose(verb), req->reply);
+	rc = plan->delta != NULL ? plan_guard_automatic(request_base(req), setback, plan, request_purpose(verb), req->reply) : 0;
 	if (rc != 0) {
 		return rc;
 	}
 	req->propose = request_propose_new(req, plan->kind, group->dgid, group->name);
+	req->propose->closes = verb == INTERNAL_CLOSE;
 	if (verb == INTERNAL_PLEXERROR && detach_policy_asks(request_base(req), rid[1])) {
 		req->propose->lost_plex = rid[1];
 	}
@@ -421,7 +431,7 @@ static int request_plan_internal(struct request *req)
 	int rc;
 
 	if (verb == INTERNAL_REATTACH || verb == INTERNAL_RELOCATE || verb == INTERNAL_FINISH ||
-	    verb == INTERNAL_RELAYOUT) {
+	    verb == INTERNAL_RELAYOUT || verb == INTERNAL_START) {
 		setback_find(request_base(req), disk_stamp_of, req->configd->disks, &setback);
 	}
 	rc = request_plan_own(req, &setback);

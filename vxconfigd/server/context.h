@@ -11,6 +11,20 @@ struct leave_permit {
 	uint64_t epoch, until_ms;
 };
 
+/* T31: a node that has asked whether it may leave, again and again since first_ms. */
+struct leave_request {
+	uint32_t nodeid;
+	uint64_t first_ms, last_ms;
+};
+
+struct leaves {
+	struct leave_permit permit;
+	struct leave_request request[VX_NODES_MAX]; /* by slot */
+	unsigned int transactions;		    /* handovers and closes that have not ended */
+	uint64_t begun_ms;			    /* of the last of them */
+	uint64_t close_epoch;			    /* the view in which a close was last tried */
+};
+
 struct server {
 	struct configd *configd;
 	struct ipc_server *ipc;
@@ -21,7 +35,7 @@ struct server {
 	TAILQ_HEAD(, io_round) io_rounds;	/* queries to the vxiods of all nodes */
 	TAILQ_HEAD(, held_report) held_reports; /* that other nodes fetch in parts */
 	size_t held_bytes;
-	struct leave_permit leave_permit;
+	struct leaves leaves;
 	uint64_t cookies;			 /* numbers the requests to other nodes */
 	TAILQ_HEAD(, disk_setup_job) disk_waits; /* until their disk is free */
 	struct loop_timer disk_timer;		 /* makes them check again */

@@ -174,9 +174,13 @@ static void io_describe_tasks(const struct configd *configd, Vx__IodReport *repo
 			Vx__Task *task = i < report->n_task ? report->task[i] : report->finished[i - report->n_task];
 			const Vx__Vol *vol =
 				strcmp(task->group, group->name) == 0 ? config_vol(group->config, task->volume) : NULL;
+			const Vx__Plex *plex = vol != NULL && i < report->n_task ? config_plex(group->config, task->plex) : NULL;
 
 			if (vol != NULL && task->author == NULL && i < report->n_task) {
 				proto_string_set(&task->tag, vol->sync_tag);
+			}
+			if (plex != NULL && plex->full_copy != NULL) {
+				proto_string_set(&task->full_reason, plex->full_copy->reason);
 			}
 			if (vol != NULL && vol->upper_rid != 0) {
 				proto_string_set(&task->upper, config_vol_rid(group->config, vol->upper_rid)->name);

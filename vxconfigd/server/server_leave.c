@@ -1,19 +1,27 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * R32: the master tells a node with exported disks whether it may leave now. The reply has a line
- * for each thing that the node must wait for, and none if it may go.
+ * for each thing that the node must wait for, and none if it may go. Before that, the master lets
+ * the node hand over (T30), or closes the groups if all members leave (T31).
+ *
+ * The operands of the question are those of base/ipc/leave_words.h.
  */
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "base/ipc/leave_words.h"
 #include "base/model/hosts.h"
+#include "base/model/own_name.h"
 #include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/group/leaving.h"
 #include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"
 
@@ -23,6 +31,8 @@ struct question {
 	struct configd *configd;
 	uint32_t nodeid;
 	char node[VX_NODENAME_MAX + 1];
+	const Vx__Request *request;
+	bool is_probe;		  /* The node only wants to know, and still runs its applications. */
 	const Vx__Reply *reports; /* of all members */
 	Vx__Reply *reply;
 };
@@ -41,6 +51,24 @@ __attribute__((format(printf, 2, 3))) static void say(struct question *question,
 	}
 }
 
+/* Returns what follows the prefix in an operand of the question, or NULL. */
+static const char *operand_after(const struct question *question, const char *prefix)
+{
+	for (size_t i = 0; i < question->request->n_operand; i++) {
+		if (strncmp(question->request->operand[i], prefix, strlen(prefix)) == 0) {
+			return question->request->operand[i] + strlen(prefix);
+		}
+	}
+	return NULL;
+}
+
+static bool group_has_hosts(const struct group *group)
+{
+	return !group->gone && group->config != NULL && group->config->dg->fss;
+}
+
+/* ---- what a node waits for ---- */
+
 /* Returns another node that has the volume open, or with NULL any volume of the group; or NULL. */
 static const char *other_user(const struct question *question, const Vx__Config *config,
 			      const Vx__Vol *vol)
@@ -51,7 +79,7 @@ static const char *other_user(const struct question *question, const Vx__Config 
 		for (size_t k = 0; node->io != NULL && k < node->io->n_open; k++) {
 			const Vx__OpenBy *open = node->io->open[k];
 
-			if (node->nodeid != question->nodeid &&
+			if ((node->nodeid != question->nodeid || question->is_probe) &&
 			    strcmp(open->group, config->dg->name) == 0 &&
 			    (vol == NULL || strcmp(open->volume, vol->name) == 0)) {
 				return node->node;
@@ -113,34 +141,225 @@ static void check_group(struct question *question, const Vx__Config *config)
 	}
 }
 
-/* One node leaves at a time, because each was judged with the disks of the others. */
-static void judge(struct question *question)
+static void check_groups(struct question *question)
 {
-	struct cview *cluster = &question->configd->cluster;
-	struct leave_permit *permit = &question->configd->server->leave_permit;
 	const struct group *group = NULL;
 
-	if (!cview_is_master(cluster) || !cview_is_settled(cluster)) {
-		say(question, "the cluster is being reconfigured");
-		return;
-	}
-	if (permit->nodeid != question->nodeid && clock_ms() < permit->until_ms &&
-	    cview_member(cluster->view, permit->nodeid) != NULL &&
-	    permit->epoch == cview_epoch(cluster) && !LIFE_MUTANT(R32_TURN)) {
-		say(question, "node %s leaves first", cview_name(cluster, permit->nodeid));
-		return;
-	}
-	check_own_opens(question);
 	TAILQ_FOREACH(group, &question->configd->groups, next)
 	{
-		if (!group->gone && group->config != NULL && group->config->dg->fss &&
-		    !LIFE_MUTANT(R32_WAIT)) {
+		if (group_has_hosts(group) && !LIFE_MUTANT(R32_WAIT)) {
 			check_group(question, group->config);
 		}
 	}
+}
+
+/* ---- the master's transactions ---- */
+
+static void transaction_on_ended(void *ctx, const Vx__Reply *reply)
+{
+	(void)reply; /* If it has failed, the node leaves as one that has not handed over (T29). */
+	((struct leaves *)ctx)->transactions--;
+}
+
+static void transaction_begin(const struct question *question, const struct group *group,
+			      enum internal_verb verb)
+{
+	struct configd *configd = question->configd;
+	struct leaves *leaves = &configd->server->leaves;
+	Vx__Request request = VX__REQUEST__INIT;
+	char number[24], *operand[] = { number }, line[VX_REASON_MAX];
+
+	snprintf(number, sizeof(number), "%u", question->nodeid);
+	snprintf(line, sizeof(line), "%s %s of disk group %s for node %s", CONFIGD_NAME,
+		 internal_verb_name(verb), group->name, question->node);
+	request.tool = CONFIGD_NAME;
+	request.verb = (char *)internal_verb_name(verb);
+	request.group = (char *)group->dgid;
+	request.operand = operand;
+	request.n_operand = VX_COUNT_OF(operand);
+	request.pid = (uint32_t)getpid();
+	request.node = configd->cluster.node;
+	request.command_line = line;
+	leaves->transactions++;
+	leaves->begun_ms = clock_ms();
+	server_change_internal(configd, &request, transaction_on_ended, leaves);
+}
+
+static bool group_can_hand_over(const struct group *group)
+{
+	return group_has_hosts(group) && group->state == GROUP_ENABLED &&
+	       protocol_has(group->configd->cluster.view->protocol, FEATURE_HANDOVER);
+}
+
+/* A deport ends a temporary name, and must not interrupt a move between groups. */
+static bool group_can_close(const struct group *group)
+{
+	return group_can_hand_over(group) && group->config->dg->transit == NULL &&
+	       !dg_name_is_temporary(group->config->dg) && !LIFE_MUTANT(T31_CLOSE);
+}
+
+/* Returns the number of groups that are fit, and begins the transaction in each unless it is none. */
+static size_t transactions_begin(const struct question *question,
+				 bool (*is_fit)(const struct group *group), enum internal_verb verb)
+{
+	const struct group *group = NULL;
+	size_t count = 0;
+
+	TAILQ_FOREACH(group, &question->configd->groups, next)
+	{
+		count += is_fit(group);
+		if (is_fit(group) && verb != INTERNAL_NONE) {
+			transaction_begin(question, group, verb);
+		}
+	}
+	return count;
+}
+
+/* Returns true while such transactions keep the node waiting. */
+static bool check_transactions(struct question *question)
+{
+	const struct leaves *leaves = &question->configd->server->leaves;
+	const bool waits =
+		leaves->transactions > 0 && clock_ms() - leaves->begun_ms < VX_LEAVE_UNANSWERED_MS;
+
+	if (waits) {
+		say(question, "the master records the leave");
+	}
+	return waits;
+}
+
+/* ---- all members leave (T31) ---- */
+
+static bool request_is_current(const struct leave_request *request, uint32_t nodeid)
+{
+	return request->nodeid == nodeid && clock_ms() - request->last_ms < VX_LEAVE_ASKED_MS;
+}
+
+static const struct leave_request *request_note(const struct question *question,
+						const Vx__Member *member)
+{
+	struct leave_request *request = &question->configd->server->leaves.request[member->nid];
+
+	if (!request_is_current(request, member->nodeid)) {
+		*request = (struct leave_request){ .nodeid = member->nodeid,
+						   .first_ms = clock_ms() };
+	}
+	request->last_ms = clock_ms();
+	return request;
+}
+
+/* Returns a member that has not asked, or still has a volume of a group with hosts open; or NULL. */
+static const char *member_not_ready(const struct question *question)
+{
+	const Vx__View *view = question->configd->cluster.view;
+	const struct leaves *leaves = &question->configd->server->leaves;
+	const struct group *group = NULL;
+
+	for (size_t i = 0; i < view->n_member; i++) {
+		if (!request_is_current(&leaves->request[view->member[i]->nid],
+					view->member[i]->nodeid)) {
+			return view->member[i]->name;
+		}
+	}
+	TAILQ_FOREACH(group, &question->configd->groups, next)
+	{
+		const char *user =
+			group_has_hosts(group) ? other_user(question, group->config, NULL) : NULL;
+
+		if (user != NULL) {
+			return user;
+		}
+	}
+	return NULL;
+}
+
+static void check_joint_stop(struct question *question, const struct leave_request *request)
+{
+	const struct cview *cluster = &question->configd->cluster;
+	struct leaves *leaves = &question->configd->server->leaves;
+
+	if (cluster->view->n_member < 2 || leaves->close_epoch == cview_epoch(cluster) ||
+	    transactions_begin(question, group_can_close, INTERNAL_NONE) == 0) {
+		return;
+	}
+
+	const char *member = member_not_ready(question);
+
+	if (member == NULL) {
+		leaves->close_epoch = cview_epoch(cluster);
+		(void)transactions_begin(question, group_can_close, INTERNAL_CLOSE);
+		say(question, "all nodes leave, and the master closes the disk groups");
+	} else if (operand_after(question, LEAVE_ALL_STOP) != NULL) {
+		say(question, "Pacemaker is stopping node %s too, and they leave together", member);
+	} else if (clock_ms() - request->first_ms < VX_LEAVE_GATHER_MS) {
+		say(question, "other nodes may be about to leave too");
+	}
+}
+
+/* ---- the answer ---- */
+
+static bool permit_is_valid(const struct configd *configd)
+{
+	const struct leave_permit *permit = &configd->server->leaves.permit;
+
+	return clock_ms() < permit->until_ms && configd->cluster.view != NULL &&
+	       permit->epoch == cview_epoch(&configd->cluster) &&
+	       cview_member(configd->cluster.view, permit->nodeid) != NULL;
+}
+
+bool server_host_is_leaving(struct configd *configd, const char *host)
+{
+	return permit_is_valid(configd) &&
+	       strcmp(cview_name(&configd->cluster, configd->server->leaves.permit.nodeid), host) ==
+		       0;
+}
+
+/* One node leaves at a time, because each was judged with the disks of the others. */
+static void permit_grant(struct question *question)
+{
+	struct configd *configd = question->configd;
+	struct leave_permit *permit = &configd->server->leaves.permit;
+	const bool is_new = !permit_is_valid(configd) || permit->nodeid != question->nodeid;
+
+	*permit = (struct leave_permit){ question->nodeid, cview_epoch(&configd->cluster),
+					 clock_ms() + VX_LEAVE_PERMIT_MS };
+	if (is_new) {
+		(void)transactions_begin(question, group_can_hand_over, INTERNAL_HANDOVER);
+	}
+	(void)check_transactions(question);
+}
+
+static void judge_leave(struct question *question, const Vx__Member *member)
+{
+	struct configd *configd = question->configd;
+	const struct leave_request *request = request_note(question, member);
+	const uint32_t holder = permit_is_valid(configd) ? configd->server->leaves.permit.nodeid : 0;
+	const char *starting = operand_after(question, LEAVE_STARTING);
+	const bool needs_turns = !leaving_has_closed(configd) ||
+				 transactions_begin(question, group_has_hosts, INTERNAL_NONE) > 0;
+
+	if (holder != 0 && holder != question->nodeid && needs_turns && !LIFE_MUTANT(R32_TURN)) {
+		say(question, "node %s leaves first", cview_name(&configd->cluster, holder));
+		return;
+	}
+	if (check_transactions(question)) {
+		return;
+	}
+	check_own_opens(question);
+	if (starting != NULL && needs_turns && !LIFE_MUTANT(R35_STARTING)) {
+		say(question, "Pacemaker is starting node %.*s", VX_NODENAME_MAX, starting);
+	}
+	if (question->reply->n_line == 0 && holder != question->nodeid) {
+		check_joint_stop(question, request);
+	}
 	if (question->reply->n_line == 0) {
-		*permit = (struct leave_permit){ question->nodeid, cview_epoch(cluster),
-						 clock_ms() + VX_LEAVE_PERMIT_MS };
+		check_groups(question);
+	}
+	if (question->reply->n_line == 0) {
+		permit_grant(question);
+	} else if (clock_ms() - request->first_ms >= VX_LEAVE_ASKED_MS &&
+		   protocol_has(configd->cluster.view->protocol, FEATURE_HANDOVER)) {
+		leaving_announce_wait(configd, question->nodeid, question->reply->line[0]);
 	}
 }
 
@@ -150,11 +369,22 @@ static void leave_on_reports(void *ctx, const Vx__Reply *reports)
 	struct cview *cluster = &ask->configd->cluster;
 	struct question question = { .configd = ask->configd,
 				     .nodeid = ask->nodeid ?: cluster->self,
+				     .request = ask->request,
 				     .reports = reports,
 				     .reply = ask_reply_new() };
+	const Vx__Member *member = cview_is_master(cluster) && cview_is_settled(cluster)
+					   ? cview_member(cluster->view, question.nodeid)
+					   : NULL;
 
 	snprintf(question.node, sizeof(question.node), "%s", cview_name(cluster, question.nodeid));
-	judge(&question);
+	question.is_probe = operand_after(&question, LEAVE_PROBE) != NULL;
+	if (member == NULL || member->nid >= VX_NODES_MAX) {
+		say(&question, "the cluster is being reconfigured");
+	} else if (question.is_probe) {
+		check_groups(&question);
+	} else {
+		judge_leave(&question, member);
+	}
 	ask_answer(ask, question.reply);
 }
 

@@ -13,6 +13,7 @@
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/group/disk_access.h"
+#include "vxconfigd/group/leaving.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/volume/redundancy.h"
 #include "vxconfigd/server/server.h"
@@ -114,6 +115,7 @@ void server_status(struct ask *ask)
 	/* A node is ready before it has read the groups of a new view. */
 	reply->groups_pending =
 		self == NULL || !self->ready || !cview_is_settled(&ask->configd->cluster);
+	leaving_report_waits(ask->configd, reply);
 	GROUP_FOREACH_ON_NODE(group, ask->configd)
 	{
 		if (!group->gone && group->state != GROUP_NEW) {

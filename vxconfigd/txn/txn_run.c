@@ -14,6 +14,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/group/disk_access.h"
+#include "vxconfigd/group/leaving.h"
 #include "vxconfigd/protocol/quiesce.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/record/revision.h"
@@ -210,12 +211,16 @@ static void txn_apply(struct group *group)
 		memory_forget(group->configd->memory, group->dgid, NULL, NULL);
 		group->destroyed = true;
 	}
+	if (pending->propose->closes) {
+		leaving_keep_closed(group->configd, group->dgid);
+	}
 	if (!group->taking_over && kind == VX__TXN_KIND__TXN_ACTIVATE) {
 		txn_apply_activation(group);
 	} else if (!group->taking_over && kind == VX__TXN_KIND__TXN_DEPORT) {
 		group_unload(group);
 		log_notice("dg=%s %s", group->name,
-			   pending->propose->destroy ? "destroyed" : "deported");
+			   pending->propose->destroy ? "destroyed" :
+			   pending->propose->closes  ? "closed, because all nodes leave" : "deported");
 		group->gone = true;
 	} else if (!group->taking_over) {
 		group_config_set(group, pending->after);

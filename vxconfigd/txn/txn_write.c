@@ -19,6 +19,7 @@
 #include "base/proto.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/group/closing.h"
+#include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
@@ -217,6 +218,9 @@ static bool txn_write_labels(struct txn_job *job, struct group *group,
 		} else {
 			group_labels_own_disk(&labels, after, diskid);
 		}
+	}
+	if (propose->kind == VX__TXN_KIND__TXN_CHANGE) {
+		closing_add_handovers(&labels, group->config, after);
 	}
 	return group_labels_write(&labels, done, job);
 }
@@ -495,6 +499,10 @@ static void txn_deport_store(void *ctx)
 		return;
 	}
 	last = txn_deport_content(group);
+	if (group->pending.propose->closes) {
+		handover_restore_copies(last, disk_is_writable, job->configd->disks);
+		copies = shelf_set(job->configd->shelf, last) ?: copies;
+	}
 	copies_checkpoint(copies, last, NULL, 0, txn_deport_on_stored, job);
 	proto_free(last);
 }

@@ -154,7 +154,7 @@ START_TEST(a_heartbeat_needs_two_consecutive_blocks_of_its_disk)
 
 	ck_assert_uint_eq(heartbeat_decode(blocks, "id").series, 0);
 	for (uint64_t count = 1; count <= 4; count++) {
-		heartbeat_encode((struct heartbeat){ SERIES, count }, "id", blocks);
+		heartbeat_encode((struct heartbeat){ SERIES, count }, NULL, "id", blocks);
 		ck_assert_uint_eq(heartbeat_decode(blocks, "id").series, SERIES);
 		ck_assert_uint_eq(heartbeat_decode(blocks, "id").count, count);
 	}
@@ -163,7 +163,7 @@ START_TEST(a_heartbeat_needs_two_consecutive_blocks_of_its_disk)
 	ck_assert_uint_eq(blocks[96], SERIES);
 	ck_assert_uint_eq(heartbeat_decode(blocks, "other").series, 0);
 	/* The disk is set back between the read and the write of heartbeat 9. */
-	heartbeat_encode((struct heartbeat){ SERIES, 9 }, "id", later);
+	heartbeat_encode((struct heartbeat){ SERIES, 9 }, NULL, "id", later);
 	memcpy(blocks + VX_BLOCK, later + VX_BLOCK, VX_BLOCK);
 	ck_assert_uint_eq(heartbeat_decode(blocks, "id").series, 0);
 	later[200] ^= 1;

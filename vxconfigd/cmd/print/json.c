@@ -134,6 +134,9 @@ void json_task(struct json_object *object, const char *node, const char *state,
 	json_add_number(object, "left_ms", task->left_ms);
 	json_add_number(object, "slow_ms", task->slow_ms);
 	json_add_text(object, "waits_for", task->waits_for);
+	if (task->full_reason[0] != '\0') {
+		json_add_text(object, "full_copy_reason", task->full_reason);
+	}
 	if (task->author != NULL) {
 		char user[WORD_USER_MAX];
 

@@ -418,6 +418,9 @@ void print_task_long(const struct task_row *row, size_t count, const Vx__Reply *
 		if (rate[0] != '\0') {
 			fprintf(out, "Rate:      %s\n", rate);
 		}
+		if (task->full_reason[0] != '\0') {
+			print_task_line("Full copy: ", task->full_reason, out);
+		}
 		if (task->waits_for[0] != '\0') {
 			fprintf(out, "Waits for: %s\n", task->waits_for);
 		}

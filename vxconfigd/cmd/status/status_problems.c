@@ -174,6 +174,11 @@ static void judge_node(struct judge *judge, const struct json_object *node)
 		problem(judge, WARNING, "node.silent", node,
 			"A daemon on node %s does not answer, so changes wait.", name);
 		remedy(judge, "On %s: vxstatus, which names the daemon", name);
+	} else if (fact_text(node, "leave_waits_for")[0] != '\0') {
+		problem(judge, WARNING, "node.leaving", node, "Node %s waits to leave: %s.", name,
+			fact_text(node, "leave_waits_for"));
+		remedy(judge, "Leave %s running until it is out, or: pcs node unstandby %s", name,
+		       name);
 	}
 }
 

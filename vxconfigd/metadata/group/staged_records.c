@@ -10,6 +10,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/group/separation.h"
+#include "vxconfigd/metadata/placement/hosts.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
@@ -50,6 +51,8 @@ static void plex_pack(const Vx__Config *staged, Vx__Plex *plex)
 		plex->since = plex->since_len = 0;
 	}
 	resume_point_clear(&plex->filled);
+	proto_free(plex->handover); /* Its number is one of the source's ids. */
+	plex->handover = NULL;
 }
 
 Vx__Config *staged_records_create(const struct selection *selection)
@@ -69,6 +72,7 @@ Vx__Config *staged_records_create(const struct selection *selection)
 	}
 	for_each_disk (dm, staged) {
 		dm->nconfig = false;
+		host_forget_disk(dm);
 	}
 	for_each_volume (vol, staged) {
 		volume_pack(selection, vol);

@@ -56,6 +56,14 @@ bool host_was_absent_at(const Vx__Dm *dm, uint64_t next_rid)
 	       !LIFE_MUTANT(D62_EXCUSED);
 }
 
+void host_forget_disk(Vx__Dm *dm)
+{
+	proto_free(dm->absence);
+	proto_free(dm->handover);
+	dm->absence = NULL;
+	dm->handover = NULL;
+}
+
 static bool disk_is_of_leaver(const Vx__Dm *dm, const Vx__View *view)
 {
 	for (size_t i = 0; dm->host[0] != '\0' && i < view->n_leaver; i++) {

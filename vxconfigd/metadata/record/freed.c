@@ -54,6 +54,7 @@ bool disks_are_alike(const Vx__Dm *a, const Vx__Dm *b)
 
 	one.n_freed = other.n_freed = 0;
 	one.absence = other.absence = NULL;
+	one.handover = other.handover = NULL;
 	return proto_equal(&one, &other);
 }
 

@@ -65,6 +65,13 @@ static void since_begin(Vx__Config *config, Vx__Vol *vol, Vx__Plex *plex)
 	plex->since = vol->since;
 }
 
+void since_begin_stopped(Vx__Config *config, Vx__Vol *vol, Vx__Plex *plex)
+{
+	if (volume_is_clean(vol) && vol->zeroing == 0 && volume_has_maps(config, vol)) {
+		since_begin(config, vol, plex);
+	}
+}
+
 /* What the volumes of a configuration have, in the order of its list. */
 struct since_volume {
 	bool keeps;  /* a log that goes on */

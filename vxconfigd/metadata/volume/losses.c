@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "base/model/record_list.h"
@@ -15,6 +16,7 @@
 struct losses_volume {
 	size_t complete;     /* plexes that hold all of it, on disks that are seen */
 	size_t plexes, logs; /* that take I/O */
+	bool keeps_logs;     /* T32: its mirrors may come back with their host, and need the logs then */
 	bool hit;	     /* a plex that takes I/O has a part on a disk that is not seen */
 };
 
@@ -98,6 +100,9 @@ static bool losses_apply(Vx__Config *config, bool (*is_seen)(void *ctx, const ch
 	}
 	volume = record_alloc(config->n_vol, sizeof(*volume));
 	losses_count(config, gone, volume);
+	for (size_t i = 0; config->dg->fss && !LIFE_MUTANT(T32_LOGS) && i < config->n_vol; i++) {
+		volume[i].keeps_logs = volume[i].complete == 0;
+	}
 	for (size_t i = 0; stops && i < config->n_vol; i++) {
 		if (volume[i].hit && volume[i].complete == 0) {
 			losses_stop(config, config->vol[i]);
@@ -119,7 +124,7 @@ static bool losses_apply(Vx__Config *config, bool (*is_seen)(void *ctx, const ch
 
 static bool plex_is_left_out(const Vx__Plex *plex, const struct losses_volume *volume)
 {
-	return plex_takes_io(plex) && (plex->is_log || volume->complete > 0);
+	return plex_takes_io(plex) && (plex->is_log ? !volume->keeps_logs : volume->complete > 0);
 }
 
 bool losses_leave_out(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx,

@@ -75,6 +75,11 @@ bool plex_is_proven(const Vx__Config *config, const Vx__Plex *plex, heartbeat_of
 
 bool config_has_proofs(const Vx__Config *config)
 {
+	for_each_plex (plex, config) {
+		if (plex->handover != NULL) {
+			return true;
+		}
+	}
 	for_each_subdisk (sd, config) {
 		if (sd->heartbeat_series != 0) {
 			return true;

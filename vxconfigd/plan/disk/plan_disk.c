@@ -8,6 +8,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/placement/hosts.h"
 #include "vxconfigd/metadata/placement/copies_place.h"
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
@@ -94,6 +95,7 @@ int plan_disk_find_free(struct plan_work *work, size_t operand, const char *devi
 
 void plan_disk_take(struct plan_work *work, Vx__Dm *dm, const Vx__DiskInfo *disk)
 {
+	host_forget_disk(dm);
 	proto_string_set(&dm->diskid, disk->diskid);
 	proto_string_set(&dm->device, disk->device);
 	if (disk->exported_by[0] != '\0' || dm->host[0] != '\0') {

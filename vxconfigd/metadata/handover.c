@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The records of hosts that leave in order, or start late. */
+#include "vxconfigd/metadata/handover.h"
+
+#include <string.h>
+
+#include "base/model/volume.h"
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "vxconfigd/metadata/placement/copies_place.h"
+#include "vxconfigd/metadata/placement/hosts.h"
+#include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/since.h"
+#include "vxconfigd/metadata/volume/losses.h"
+
+struct sight {
+	const Vx__Config *config;
+	const char *leaver;
+	bool (*is_seen)(void *ctx, const char *diskid);
+	void *ctx;
+};
+
+static void handover_set(Vx__Handover **record, uint64_t number)
+{
+	*record = *record ?: PROTO_NEW(vx__handover, Vx__Handover);
+	(*record)->number = number;
+}
+
+static bool plex_has_handed_over(const Vx__Config *config, const Vx__Plex *plex, uint64_t number)
+{
+	for_each_subdisk_of (sd, config, plex) {
+		const Vx__Dm *dm = subdisk_disk(config, sd);
+
+		if (dm->handover == NULL || dm->handover->number != number) {
+			return false;
+		}
+	}
+	return true;
+}
+
+/* Returns the earlier record of a data plex that has only now become IOFAIL, and else NULL. */
+static const Vx__Plex *plex_before_loss(const Vx__Config *before, const Vx__Plex *plex)
+{
+	const Vx__Plex *old = config_plex_rid(before, plex->rid);
+
+	return !plex->is_log && plex->vol_rid != 0 && plex_is_iofail(plex) && old != NULL &&
+			       !plex_is_iofail(old)
+		       ? old
+		       : NULL;
+}
+
+/* ---- a host leaves (T30) ---- */
+
+static bool disk_stays(void *ctx, const char *diskid)
+{
+	const struct sight *sight = ctx;
+
+	return strcmp(config_dm_disk(sight->config, diskid)->host, sight->leaver) != 0 &&
+	       sight->is_seen(sight->ctx, diskid);
+}
+
+bool handover_begin(Vx__Config *config, const char *host,
+		    bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	struct sight sight = { config, host, is_seen, ctx };
+	/* The number lies between two unused ids, so no other close generation has it. */
+	const uint64_t number = config->next_rid + 1;
+	bool has_disk = false;
+
+	for_each_disk (dm, config) {
+		if (strcmp(dm->host, host) == 0 && !dm->removed && is_seen(ctx, dm->diskid)) {
+			handover_set(&dm->handover, number);
+			has_disk = true;
+		}
+	}
+	if (!has_disk) {
+		return false;
+	}
+
+	Vx__Config *before = proto_clone(config);
+
+	config->next_rid = number + 1;
+	(void)losses_distrust(config, disk_stays, &sight);
+	for_each_plex (plex, config) {
+		const Vx__Plex *old = plex_before_loss(before, plex);
+
+		if (old == NULL || !plex_has_handed_over(config, plex, number)) {
+			continue;
+		}
+		handover_set(&plex->handover, number);
+
+		Vx__Vol *vol = plex_volume(config, plex);
+
+		if (!volume_is_started(vol) && plex_is_current(plex_volume(before, old), old) &&
+		    !LIFE_MUTANT(T30_STOPPED)) {
+			since_begin_stopped(config, vol, plex);
+		}
+	}
+	proto_free(before);
+	return true;
+}
+
+/* ---- a start without some hosts (T32, T33) ---- */
+
+static bool disk_is_late(const struct handover_disks *disks, const Vx__Dm *dm)
+{
+	return dm->host[0] != '\0' && !dm->removed &&
+	       disks->stamp_of(disks->ctx, dm->diskid) == NULL;
+}
+
+/* Returns the latest heartbeat of the disk that another one lists for that epoch, or none. */
+static struct heartbeat heartbeat_listed(const Vx__Config *config,
+					 const struct handover_disks *disks, uint64_t epoch,
+					 uint64_t dm_rid)
+{
+	struct heartbeat latest = { 0 };
+
+	for_each_disk (dm, config) {
+		const struct heartbeat_peers *peers = disks->peers_of(disks->ctx, dm->diskid);
+
+		for (size_t i = 0; peers != NULL && peers->epoch == epoch && i < peers->count;
+		     i++) {
+			if (peers->peer[i].dm_rid == dm_rid &&
+			    peers->peer[i].beat.count > latest.count) {
+				latest = peers->peer[i].beat;
+			}
+		}
+	}
+	latest.count = LIFE_MUTANT(T33_COUNT) ? 0 : latest.count;
+	return latest;
+}
+
+/* V193: the logs show every write of the last seconds before the power loss. */
+static void plex_prove_by_heartbeats(Vx__Config *config, const Vx__Plex *plex,
+				     const struct handover_disks *disks, uint64_t epoch)
+{
+	for_each_subdisk_of (sd, config, plex) {
+		const struct heartbeat beat = heartbeat_listed(config, disks, epoch, sd->dm_rid);
+
+		if (!LIFE_MUTANT(T33_HEARTBEAT)) {
+			sd->heartbeat_series = beat.series;
+			sd->heartbeat_count = beat.count;
+		}
+	}
+}
+
+static void volumes_note_waits(const Vx__Config *found, const struct handover_disks *disks,
+			       Vx__Config *config)
+{
+	for_each_subdisk (sd, config) {
+		const Vx__Vol *part = subdisk_volume(config, sd);
+		Vx__Vol *vol = part != NULL ? volume_whole(config, part) : NULL;
+
+		if (vol != NULL && vol->host_wait == NULL && !volume_is_started(vol) &&
+		    volume_is_started(config_vol_rid(found, vol->rid)) &&
+		    disk_is_late(disks, subdisk_disk(config, sd))) {
+			vol->host_wait = PROTO_NEW(vx__host_wait, Vx__HostWait);
+		}
+	}
+}
+
+void handover_open(const Vx__Config *found, struct disk_stamp stored,
+		   const struct handover_disks *disks, Vx__Config *config)
+{
+	const struct disk_stamp last = setback_last(config, disks->stamp_of, disks->ctx);
+	const bool was_closed = last.epoch == stored.epoch && last.seq == stored.seq;
+
+	config->next_rid++; /* The next close generation must differ from the last one. */
+	for_each_disk (dm, config) {
+		if (last.epoch != 0 && disk_is_late(disks, dm) &&
+		    !host_was_absent_at(dm, last.next_rid) &&
+		    (dm->handover == NULL || dm->handover->number < last.next_rid)) {
+			handover_set(&dm->handover, last.next_rid);
+		}
+	}
+	for_each_plex (plex, config) {
+		const Vx__Plex *old = plex_before_loss(found, plex);
+
+		if (old == NULL || plex->since == 0) {
+			continue;
+		}
+		if (was_closed && plex_has_handed_over(config, plex, last.next_rid) &&
+		    !LIFE_MUTANT(T33_CLOSED)) {
+			handover_set(&plex->handover, last.next_rid);
+		} else if (!was_closed && plex_serves_reads(old)) {
+			plex_prove_by_heartbeats(config, plex, disks, stored.epoch);
+		}
+	}
+	volumes_note_waits(found, disks, config);
+}
+
+static bool part_has_accessible_plex(const Vx__Config *config, const Vx__Vol *part,
+				     bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	for_each_plex_of (plex, config, part) {
+		bool is_usable = plex_is_current(part, plex);
+
+		for_each_subdisk_of (sd, config, plex) {
+			is_usable = is_usable && is_seen(ctx, subdisk_disk(config, sd)->diskid);
+		}
+		if (is_usable) {
+			return true;
+		}
+	}
+	return false;
+}
+
+bool handover_volume_is_due(const Vx__Config *config, const Vx__Vol *vol,
+			    bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	if (vol->host_wait == NULL || LIFE_MUTANT(T32_START)) {
+		return false;
+	}
+	for_each_part (part, config, vol) {
+		if (!part->layered && !part_has_accessible_plex(config, part, is_seen, ctx)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+/* ---- all hosts leave (T31) ---- */
+
+static bool disk_is_seen_or_away(void *ctx, const char *diskid)
+{
+	const struct sight *sight = ctx;
+	const Vx__Dm *dm = config_dm_disk(sight->config, diskid);
+
+	return sight->is_seen(sight->ctx, diskid) ||
+	       (!dm->removed && dm->handover != NULL && dm->absence != NULL &&
+		dm->absence->end == 0);
+}
+
+void handover_restore_copies(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid),
+			     void *ctx)
+{
+	Vx__Config *placed = proto_clone(config);
+	struct sight sight = { config, "", is_seen, ctx };
+
+	if (copies_place(placed, disk_is_seen_or_away, &sight) &&
+	    copies_place_sees_most(placed, is_seen, ctx) && !LIFE_MUTANT(T31_COPIES)) {
+		for (size_t i = 0; i < config->n_dm; i++) {
+			config->dm[i]->nconfig = placed->dm[i]->nconfig;
+		}
+	}
+	proto_free(placed);
+}
+
+/* ---- the end of these records ---- */
+
+void handover_follow(Vx__Config *config)
+{
+	for_each_plex (plex, config) {
+		if (plex->handover != NULL && plex->since == 0) {
+			proto_free(plex->handover);
+			plex->handover = NULL;
+		}
+		if (plex->full_copy != NULL && !plex_is_attaching(plex)) {
+			proto_free(plex->full_copy);
+			plex->full_copy = NULL;
+		}
+	}
+	for_each_volume (vol, config) {
+		if (vol->host_wait != NULL && volume_is_started(vol)) {
+			proto_free(vol->host_wait);
+			vol->host_wait = NULL;
+		}
+	}
+}

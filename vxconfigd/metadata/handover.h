@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * What the records keep when a host takes its disks away in order, or is late for a start: the
+ * proofs for a fast resync, and the volumes that wait for it (LOCAL-DISKS.md T30 to T33). Pure.
+ */
+#ifndef VX_VXCONFIGD_METADATA_HANDOVER_H
+#define VX_VXCONFIGD_METADATA_HANDOVER_H
+
+#include "vxconfigd/format/heartbeat.h"
+#include "vxconfigd/metadata/setback.h"
+
+/* What the master has read from the disks. Both functions return NULL for a disk that is missing. */
+struct handover_disks {
+	setback_stamp_of *stamp_of;
+	const struct heartbeat_peers *(*peers_of)(void *ctx, const char *diskid);
+	void *ctx;
+};
+
+/*
+ * T30: detaches what the group can do without on the disks of the host, and records the close
+ * generation that those disks must get. Returns false if none of them is accessible.
+ */
+bool handover_begin(Vx__Config *config, const char *host,
+		    bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
+
+/*
+ * T32, T33: completes the opening of a group, which has left out the missing disks of found to
+ * make config. stored has the version with which the group was last in use.
+ */
+void handover_open(const Vx__Config *found, struct disk_stamp stored,
+		   const struct handover_disks *disks, Vx__Config *config);
+
+/* T31: gives the hosts that have left their copies back, if the accessible ones stay a majority. */
+void handover_restore_copies(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid),
+			     void *ctx);
+
+/* T32: returns true for a volume that has waited for a host, and can be started now. */
+bool handover_volume_is_due(const Vx__Config *config, const Vx__Vol *vol,
+			    bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
+
+/* Drops the records whose reason has ended. */
+void handover_follow(Vx__Config *config);
+
+#endif

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The master's own plans for hosts that leave and return. */
+#include "vxconfigd/plan/plan_handover.h"
+
+#include "base/errors.h"
+#include "vxconfigd/metadata/handover.h"
+#include "vxconfigd/plan/plan.h"
+#include "vxconfigd/plan/work/plan_end.h"
+
+#define STARTS_MAX 32 /* volumes in one transaction */
+
+static bool disk_is_accessible(void *ctx, const char *diskid)
+{
+	return plan_disk_by_id(ctx, diskid) != NULL;
+}
+
+int plan_hand_over(const Vx__Config *config, const struct plan_env *env, const char *host,
+		   struct plan **out_plan)
+{
+	struct plan_work work = plan_automatic_begin(config, env);
+
+	return plan_automatic_end(&work, handover_begin(work.after, host, disk_is_accessible, &work),
+				  out_plan);
+}
+
+/* A close is a deport that leaves the labels with the cluster. */
+int plan_close(const Vx__Config *config, struct plan **out_plan)
+{
+	struct plan *plan = record_alloc(1, sizeof(*plan));
+
+	plan->kind = VX__TXN_KIND__TXN_DEPORT;
+	for_each_volume (vol, config) {
+		plan_add_quiesce(plan, vol->rid);
+	}
+	*out_plan = plan;
+	return 0;
+}
+
+static int volumes_start(const Vx__Config *config, const struct plan_env *env, char **name,
+			 size_t count, struct plan **out_plan)
+{
+	Vx__Request request = request_of_verb(VERB_vxvol_start);
+	Vx__Reply *reply = PROTO_NEW(vx__reply, Vx__Reply);
+
+	request.group = config->dg->name;
+	request.operand = name;
+	request.n_operand = count;
+
+	const int error = plan_make(config, &request, env, out_plan, reply);
+
+	proto_free(reply);
+	return error;
+}
+
+/* A volume whose start is refused, for example on a stale disk, holds up no other. */
+int plan_start_waiting(const Vx__Config *config, const struct plan_env *env, struct plan **out_plan)
+{
+	struct plan_work view = { .env = env };
+	char *name[STARTS_MAX];
+	size_t count = 0;
+
+	for_each_volume (vol, config) {
+		struct plan *alone = NULL;
+
+		if (count == STARTS_MAX ||
+		    !handover_volume_is_due(config, vol, disk_is_accessible, &view)) {
+			continue;
+		}
+		name[count] = vol->name;
+		if (volumes_start(config, env, &name[count], 1, &alone) == 0) {
+			count++;
+			plan_free(alone);
+		}
+	}
+	while (count > 0 && volumes_start(config, env, name, count, out_plan) != 0) {
+		count /= 2;
+	}
+	return count > 0 ? 0 : -VX_E_STALE;
+}
