@@ -171,6 +171,31 @@ START_TEST(a_heartbeat_needs_two_consecutive_blocks_of_its_disk)
 }
 END_TEST
 
+/* T33: the offsets are those of DISK-FORMAT.md. */
+START_TEST(a_heartbeat_lists_those_of_other_disks)
+{
+	static uint8_t blocks[2 * VX_BLOCK];
+	struct heartbeat_peers written = { .epoch = 7, .count = HEARTBEAT_PEERS_MAX }, read;
+
+	for (size_t i = 0; i < written.count; i++) {
+		written.peer[i].dm_rid = 10 + i;
+		written.peer[i].beat = (struct heartbeat){ 50 + i, 100 + i };
+	}
+	heartbeat_encode((struct heartbeat){ SERIES, 4 }, &written, "id", blocks);
+	ck_assert_uint_eq(heartbeat_decode(blocks, "id").count, 4);
+	heartbeat_decode_peers(blocks, "id", &read);
+	ck_assert_mem_eq(&read, &written, sizeof(read));
+	ck_assert_uint_eq(blocks[104], 7);
+	ck_assert_uint_eq(blocks[112], HEARTBEAT_PEERS_MAX);
+	ck_assert_uint_eq(blocks[120], 10);
+	ck_assert_uint_eq(blocks[128], 50);
+	ck_assert_uint_eq(blocks[136], 100);
+	blocks[VX_BLOCK + 200] ^= 1; /* A disk without a heartbeat has no list either. */
+	heartbeat_decode_peers(blocks, "id", &read);
+	ck_assert_uint_eq(read.count, 0);
+}
+END_TEST
+
 START_TEST(a_disk_that_was_set_back_never_catches_up)
 {
 	const struct heartbeat known = { SERIES, 10 };
@@ -196,6 +221,7 @@ int main(void)
 	tcase_add_test(all, a_disk_that_was_set_back_proves_nothing_for_older_plexes);
 	tcase_add_test(all, the_evidence_is_the_worst_of_all_nodes);
 	tcase_add_test(all, a_heartbeat_needs_two_consecutive_blocks_of_its_disk);
+	tcase_add_test(all, a_heartbeat_lists_those_of_other_disks);
 	tcase_add_test(all, a_disk_that_was_set_back_never_catches_up);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);

@@ -544,12 +544,13 @@ static void read_released_format(int minor, int _i)
 	free(data);
 }
 
-/* D2: the blocks of the released formats 1.1 to 1.3 are read as they are. */
+/* D2: the blocks of the released formats 1.1 to 1.4 are read as they are. */
 START_TEST(released_formats_are_read)
 {
 	read_released_format(1, _i);
 	read_released_format(2, _i);
 	read_released_format(3, _i);
+	read_released_format(4, _i);
 }
 END_TEST
 

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* R35: what a leave that waits reads from Pacemaker, and what it concludes. */
+#include <check.h>
+
+#include "agent/adm/leave_policy.h"
+#include "agent/pacemaker/transition_parse.h"
+#include "base/timeouts.h"
+#include "tests/unit/lib/suite.h"
+
+#define PENDING(node, resource, type, operation)                                      \
+	"<node_state uname='" node "'><lrm><lrm_resources><lrm_resource id='" resource \
+	"' type='" type "'><lrm_rsc_op operation='" operation                         \
+	"' op-status='-1'/></lrm_resource></lrm_resources></lrm></node_state>"
+#define ACTION(node, resource, type, operation)                                               \
+	"<synapse><action_set><rsc_op operation='" operation "' on_node='" node               \
+	"'><primitive id='" resource "' type='" type "'/></rsc_op></action_set></synapse>"
+#define FENCING "<synapse><action_set><crm_event operation='stonith'/></action_set></synapse>"
+#define STATUS(content) "<status>" PENDING("b", "vxclust", "vxclust", "stop") content "</status>"
+#define OWN_STOP ACTION("b", "vxclust", "vxclust", "stop")
+#define GRAPH(content) "text before\n<transition_graph>" content "</transition_graph>\ntext after"
+
+static struct transition parsed(const char *status, const char *graph)
+{
+	struct transition transition;
+
+	ck_assert(transition_parse(status, graph, "b", &transition));
+	return transition;
+}
+
+/* Returns the advice for node b, in a view of b and c, after Pacemaker has stood so for a time. */
+static struct leave_advice advice_after(struct leave_watch *watch, struct transition transition,
+					uint64_t duration_ms)
+{
+	Vx__Member b = { .nodeid = 2, .name = "b" }, c = { .nodeid = 3, .name = "c" };
+	Vx__Member *member[] = { &b, &c };
+	const Vx__View view = { .self = 2, .n_member = 2, .member = member };
+
+	leave_watch_update(watch, &transition, watch->seen_ms + 1);
+	leave_watch_update(watch, &transition, watch->seen_ms + duration_ms);
+	return leave_watch_advise(watch, &view);
+}
+
+START_TEST(a_stop_that_holds_nothing_up_goes_on_waiting)
+{
+	struct leave_watch watch = { .holds_up = false };
+	const struct transition alone = parsed(STATUS(""), GRAPH(OWN_STOP));
+	const struct leave_advice advice = advice_after(&watch, alone, 3600000);
+
+	ck_assert(!advice.gives_way && !advice.all_stop && advice.starting == NULL);
+}
+END_TEST
+
+START_TEST(a_stop_gives_way_to_work_that_cannot_begin)
+{
+	static const char *const graph[] = {
+		GRAPH(OWN_STOP ACTION("c", "fs", "Filesystem", "start")),
+		GRAPH(OWN_STOP ACTION("a", "vxclust", "vxclust", "start")),
+		GRAPH(OWN_STOP FENCING),
+		"<transition_graph/>", /* The standby has been taken back. */
+	};
+	struct leave_watch watch = { .holds_up = false };
+	const struct transition work = parsed(STATUS(""), graph[_i]);
+
+	(void)advice_after(&watch, parsed(STATUS(""), GRAPH(OWN_STOP)), 60000);
+	ck_assert(!advice_after(&watch, work, VX_LEAVE_YIELD_MS - 2).gives_way);
+	ck_assert(advice_after(&watch, work, 1).gives_way);
+}
+END_TEST
+
+START_TEST(a_stop_waits_for_a_node_that_is_starting)
+{
+	struct leave_watch watch = { .holds_up = false };
+	const struct transition starts =
+		parsed(STATUS(PENDING("a", "vxclust", "vxclust", "start")),
+		       GRAPH(OWN_STOP ACTION("c", "vxclust", "vxclust", "start")
+				     ACTION("a", "fs", "Filesystem", "start")));
+	const struct leave_advice advice = advice_after(&watch, starts, 60000);
+
+	ck_assert(!advice.gives_way);
+	ck_assert_str_eq(advice.starting, "a c");
+}
+END_TEST
+
+START_TEST(a_stop_waits_for_the_other_stops_only_while_they_can_begin)
+{
+	struct leave_watch watch = { .holds_up = false };
+	const char *graph = GRAPH(OWN_STOP ACTION("c", "vxclust", "vxclust", "stop"));
+	const char *unmounts = STATUS(PENDING("c", "fs", "Filesystem", "stop"));
+
+	ck_assert(advice_after(&watch, parsed(unmounts, graph), 60000).all_stop);
+	ck_assert(!advice_after(&watch, parsed(STATUS(""), graph), VX_LEAVE_HELD_MS).all_stop);
+}
+END_TEST
+
+START_TEST(output_that_is_no_xml_is_no_answer)
+{
+	struct transition transition;
+
+	ck_assert(!transition_parse("Could not connect to the CIB", GRAPH(""), "b", &transition));
+	ck_assert(!transition_parse(STATUS(""), "", "b", &transition));
+	ck_assert(!transition_parse(STATUS(""), "<transition_graph><synapse>", "b", &transition));
+}
+END_TEST
+
+int main(void)
+{
+	Suite *suite = suite_create("agent_leave");
+	TCase *test = tcase_create("leave");
+
+	tcase_add_test(test, a_stop_that_holds_nothing_up_goes_on_waiting);
+	tcase_add_loop_test(test, a_stop_gives_way_to_work_that_cannot_begin, 0, 4);
+	tcase_add_test(test, a_stop_waits_for_a_node_that_is_starting);
+	tcase_add_test(test, a_stop_waits_for_the_other_stops_only_while_they_can_begin);
+	tcase_add_test(test, output_that_is_no_xml_is_no_answer);
+	suite_add_tcase(suite, test);
+	return suite_run(suite);
+}
