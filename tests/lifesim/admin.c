@@ -2,7 +2,9 @@
 /* What the administrator does to find the group, and to bring it up. */
 #include "tests/lifesim/admin.h"
 
+#include <dirent.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/paths.h"
 #include "base/proto.h"
@@ -320,6 +322,22 @@ static void hosts_keep_out(uint64_t hosts, bool stays_out)
 void admin_play_stay_out(const struct step *step)
 {
 	hosts_keep_out(step_hosts(step), true);
+}
+
+void admin_play_erase_state(const struct step *step)
+{
+	for (const struct host *host = world.host; host < world.host + world.host_count; host++) {
+		DIR *directory =
+			(step_hosts(step) & 1u << host->index) != 0 ? opendir(host->state_dir) : NULL;
+
+		if (directory == NULL) {
+			continue;
+		}
+		for (const struct dirent *entry = NULL; (entry = readdir(directory)) != NULL;) {
+			(void)unlinkat(dirfd(directory), entry->d_name, 0);
+		}
+		closedir(directory);
+	}
 }
 
 void admin_play_let_join(const struct step *step)
