@@ -4,11 +4,12 @@
 #
 # Plays DAYS days of production with the shipped examples. SEED chooses the nodes, disks, changes and failures.
 # Nothing may be fenced, fail or get lost unless the day's failure explains it.
-# With LOCAL=1 the disks are inside the nodes. SOAK_NODES="a b" plays it on two.
+# With LOCAL=1 the disks are inside the nodes. Then all nodes go into standby in turn, the cluster stops on every second day,
+# and only a failure may cost a full copy. SOAK_NODES="a b" plays it on two.
 #
 #	group db:	pgbench -> PostgreSQL -> XFS -> data/db
 #	group files:	soak-writer -> ext4 with -o discard -> data/files
-# Rules: R12, V9, V44, V77, V185.
+# Rules: R12, R32, V9, V44, V77, V185.
 # shellcheck disable=SC2016,SC2046,SC2086 # the nodes expand these, and lists are split on purpose
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../lab/testlib.sh"
@@ -190,11 +191,83 @@ maintenance() {
 		pick_disk
 		check "$picked is evacuated" on a vxevac -g data "$picked"
 	fi
+	if [ -n "$LOCAL" ]; then
+		orderly_stops
+	else
+		one_standby
+	fi
+}
+
+one_standby() {
 	pick $NODES
 	check "$picked goes into standby" on a sh -ec "crm_standby -N $picked -v on; crm_resource --wait --timeout 180s"
 	applications_work
 	check "... and returns" on a crm_standby -N "$picked" -D
 	cluster_recovers
+}
+
+# ---- orderly stops of nodes with local disks ----
+
+full_copies() {
+	local node
+
+	for node in $NODES; do
+		on "$node" grep -E 'vol=(db|files|cachevol): .* of ([0-9]+) of \2 regions begins' /var/log/vxha/vxiod.log || true
+	done | sort
+}
+
+full_copies_excuse() {
+	full_copies >"$WORK/full-copies"
+}
+
+no_new_full_copy() {
+	full_copies | comm -13 "$WORK/full-copies" - | not grep .
+}
+
+# A node goes as soon as the one before it is a member, or even while Pacemaker is starting that one. Nobody waits for a resync.
+rolling_standby() {
+	local node
+
+	pick $NODES
+	for node in "$picked" $(others_of "$picked"); do
+		check "$node goes into standby" on a sh -ec "crm_standby -N $node -v on; crm_resource --wait --timeout 300s"
+		check "... and has left" not is_member "$node"
+		check "... and is called back" on a crm_standby -N "$node" -D
+		((RANDOM % 2)) || wait_for 120 "... and is a member" is_member "$node"
+	done
+}
+
+# As with "pcs cluster stop --all" and a reboot. Pacemaker's history of fencings ends with that.
+cluster_restart() {
+	local node stop stops=()
+
+	for node in $NODES; do
+		on "$node" timeout 300 sh -c 'kill "$(pidof pacemakerd)"; while pidof pacemakerd; do sleep 0.3; done; sync' >/dev/null &
+		stops+=($!)
+	done
+	for stop in "${stops[@]}"; do
+		check "a node stops together with the others" wait "$stop"
+	done
+	for node in $NODES; do
+		check "$node is switched off" lab crash "$node"
+	done
+	lab_settle
+	fencings=0
+}
+
+# The full copies before it are those of a failure, a new volume or an evacuation.
+orderly_stops() {
+	cluster_recovers
+	full_copies_excuse
+	rolling_standby
+	cluster_recovers
+	check "the rolling standby has cost no full copy" no_new_full_copy
+	if (((SEED + day) % 2 == 0)); then
+		check_is "nobody was fenced" "$fencings" "$(fenced_sum)"
+		cluster_restart
+		cluster_recovers
+		check "the stop of the cluster has cost no full copy" no_new_full_copy
+	fi
 }
 
 # ---- the failures and their repairs ----
@@ -370,6 +443,7 @@ audit() {
 		check "no resource action has failed on $node" no_action_has_failed "$node"
 		check "... and no application has had an error" not on "$node" grep -E 'soak-writer: |postgres.*(PANIC|Input/output|checksum)' /var/log/syslog
 	done
+	[ -z "$LOCAL" ] || check "no mirror was copied in full since the failure" no_new_full_copy
 	check "every committed row is there" no_row_is_lost
 	check "the logs are rotated" on_all sh -ec "for log in $ALERTS /var/log/syslog; do cat \$log >>\$log.1; : >\$log; done"
 }
@@ -385,6 +459,7 @@ for day in $(seq "$DAYS"); do
 	maintenance
 	[ "$day" = 1 ] || trouble
 	failure
+	[ -z "$LOCAL" ] || full_copies_excuse
 	backups_make
 	backup_restore
 	audit
