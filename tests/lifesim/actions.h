@@ -22,6 +22,7 @@ enum action_purpose {
 	IS_RARE = 1 << 8,      /* It seldom succeeds, for instance only after a fault. */
 	IS_REFUSED = 1 << 9,   /* It never succeeds. */
 	OF_SITES = 1 << 10,    /* It is drawn only with the feature "sites". */
+	OF_LOCAL = 1 << 11,    /* It is drawn only with the feature "local". */
 	OF_REPAIRS = 1 << 12,  /* It is drawn only with the feature "repairs". */
 	OF_RELAYOUT = 1 << 14, /* It is drawn only with the feature "relayout". */
 };
@@ -35,6 +36,7 @@ enum action_purpose {
  *   %U a subdisk of a plex     %u a dissociated subdisk
  *   %D, %d two disks           %X a disk that is gone       %E a device in no group
  *   %C a cache      %I an instant snapshot, in place of %S   %v the length of %V
+ *   %H, %h two different hosts
  *   %N a new name   %L a length   %l the length of %U   %o an offset on a disk
  */
 struct action {

@@ -8,6 +8,7 @@
 
 #include "base/paths.h"
 #include "base/proto.h"
+#include "tests/lifesim/checks.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/local.h"
@@ -49,6 +50,7 @@ bool admin_query(struct host *host)
 		return false;
 	}
 	admin.config = answer->reply->group[0]->config;
+	checks_full(answer->reply->group[0]);
 	last_owner = admin.config->dg->shared ? NULL : host;
 	return true;
 }

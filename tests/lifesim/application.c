@@ -114,18 +114,30 @@ static void range_succeed(const struct access *range, uint32_t stamp, const uint
 	}
 }
 
+/* The nodes find an outage together, and a detach needs the configuration copies. */
+static bool outage_is_mixed(const struct model_volume *volume, uint64_t began_us)
+{
+	const uint32_t of_nodes = 1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon |
+				  1u << FAULT_rename;
+	/* A request can wait for so long that a fault at its beginning is no longer recent. */
+	const uint64_t since_us = MIN(world.now_us - MIN(world.now_us, 2 * CALM_US),
+				      began_us - MIN(began_us, CALM_US));
+	const unsigned int disks = faults_disks_since(~FAULTS_HARMLESS, since_us);
+
+	return faults_since(of_nodes, since_us) ||
+	       (disks & damage_family_disks(volume->records, volume->vol)) != 0 ||
+	       damage_takes_config(volume->records, disks);
+}
+
 /* V55: a request that an outage has met waits for the disks. */
 static void range_check_wait(struct model_volume *volume, uint64_t began_us, int error)
 {
-	const uint32_t others = ~(1u << FAULT_outage | 1u << FAULT_interrupt | 1u << FAULT_clock);
 	/* An origin and its snapshots use the same volumes. */
 	struct model_volume *origin =
 		(volume->vol->link != NULL ? model_find(volume->vol->link->source_rid) : NULL)
 			?: volume;
-	/* A request can wait for so long that a fault at its beginning is no longer recent. */
-	const bool is_mixed = faults_lately(others) ||
-			      faults_since(others, began_us > CALM_US ? began_us - CALM_US : 0) ||
-			      world.now_us < origin->fails_fast_until_us;
+	const bool is_mixed =
+		outage_is_mixed(volume, began_us) || world.now_us < origin->fails_fast_until_us;
 
 	evaluates(WAIT, !is_mixed);
 	if (error == -EIO && is_mixed) {
@@ -258,6 +270,13 @@ int application_pass(struct host *host, struct model_volume *volume, bool write)
 	return process->status;
 }
 
+bool application_waits_on(const struct host *host)
+{
+	const struct process *process = process_find(host, "application");
+
+	return process != NULL && world.now_us > process->began_us + SECONDS;
+}
+
 void application_play_open(const struct step *step)
 {
 	if (!front_hold(step_host(step), step->volume)) {
@@ -382,7 +401,8 @@ static void applications_tick(void *ctx)
 	if (stopped) {
 		return;
 	}
-	if (host != NULL && volume != NULL && volume->blocks > 0 &&
+	/* Pacemaker stops the applications of a host before the host leaves. */
+	if (host != NULL && !host->is_stopping && volume != NULL && volume->blocks > 0 &&
 	    front_has_device(host, volume->vol->rid) && process_find(host, "application") == NULL) {
 		uint32_t first = (uint32_t)random_below(FOR_APPLICATIONS, volume->blocks);
 		uint32_t room = volume->blocks - first;

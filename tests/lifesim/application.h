@@ -17,6 +17,8 @@ int application_pass(struct host *host, struct model_volume *volume, bool write)
 /* Starts I/O of count blocks, or of the rest if that is 0. Returns NULL without such blocks. */
 struct process *application_begin(struct host *host, struct model_volume *volume, enum io_kind kind,
 				  uint64_t first, uint64_t count);
+/* Returns true if the I/O of an application on the host has not ended for a second. */
+bool application_waits_on(const struct host *host);
 /* An application reads and writes the model_volume all the time, until its relayout takes a step.
  */
 void applications_burst(void *volume);

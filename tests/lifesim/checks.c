@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The checks that the administrator makes between commands: STATUS, MIRROR and DIFF. */
+/* The checks that the administrator makes between commands: STATUS, FULL, MIRROR and DIFF. */
 #include "tests/lifesim/checks.h"
 
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/format/cow_size.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "tests/lifesim/admin.h"
@@ -14,9 +15,11 @@
 #include "tests/lifesim/damage.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/local.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/sites.h"
 #include "tests/lifesim/tally.h"
+#include "vxconfigd/metadata/record/record.h"
 
 static bool volume_fails_writes(struct host *host, struct model_volume *volume)
 {
@@ -113,6 +116,30 @@ void checks_status(struct host *host, struct model_volume *volume)
 	}
 	if (volume->present && faults_are_calm()) {
 		check_agreement(host, volume);
+	}
+}
+
+/* V79, V192: a space-optimized snapshot has its own data in its cache. */
+void checks_full(const Vx__GroupInfo *info)
+{
+	const Vx__Config *config = info->config;
+
+	for (size_t i = 0; player_has(WITH_LOCAL) && i < info->n_vol; i++) {
+		const Vx__Vol *vol = config_vol_rid(config, info->vol[i]->rid);
+
+		if (!evaluates(FULL, vol != NULL && strcmp(info->vol[i]->redundancy, "full") == 0)) {
+			continue;
+		}
+		for (unsigned int k = 0; k < world.host_count; k++) {
+			const unsigned int disks = local_disks_of(&world.host[k]);
+
+			if (volume_is_cached(vol) ? damage_takes_store(config, vol, disks)
+						  : damage_takes_plexes(config, vol, disks)) {
+				world_fail("FULL the status calls a volume fully redundant, but each "
+					   "mirror of %s needs host %s",
+					   vol->name, world.host[k].node);
+			}
+		}
 	}
 }
 

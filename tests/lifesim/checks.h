@@ -7,6 +7,8 @@
 
 /* The volume may be NULL. */
 void checks_status(struct host *host, struct model_volume *volume);
+/* Checks FULL on what a host has reported of the group. */
+void checks_full(const Vx__GroupInfo *info);
 void checks_copies(void);
 
 #endif

@@ -11,7 +11,9 @@
 #include "tests/lifesim/damage.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/local.h"
 #include "tests/lifesim/player.h"
+#include "tests/lifesim/restarts.h"
 #include "tests/lifesim/sites.h"
 #include "tests/lifesim/tally.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
@@ -265,7 +267,8 @@ static bool finish_is_blocked(const struct model_volume *origin)
 {
 	return !admin_find_group() || !origin->present || origin->vol->sync_paused ||
 	       origin->vol->kstate != VX__KSTATE__KS_ENABLED ||
-	       !damage_spares_disks(origin->records, origin->vol);
+	       !damage_spares_disks(origin->records, origin->vol) ||
+	       (damage_used_disks(origin->records, origin->vol) & local_disks_away()) != 0;
 }
 
 /* A refresh or restore that has begun must end with the snapshot, at the latest after healing. */
@@ -347,6 +350,7 @@ void command_play_try(const struct step *step)
 					 model_named(step->volume), model_named(step->snapshot) };
 
 	last_result = command_run(step_host(step), &command);
+	restarts_on_command(step->command, last_result.is_certain);
 	interrupted = last_result.is_certain ? (struct command){ 0 } : command;
 }
 

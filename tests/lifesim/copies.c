@@ -49,7 +49,7 @@ bool plex_is_on(const Vx__Config *config, const Vx__Plex *plex,
 	return true;
 }
 
-static unsigned int plex_disks(const Vx__Config *config, const Vx__Plex *plex)
+unsigned int copies_plex_disks(const Vx__Config *config, const Vx__Plex *plex)
 {
 	unsigned int disks = 0;
 
@@ -145,12 +145,12 @@ static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol
 		if (plex->vol_rid != vol->rid || plex->is_log) {
 			continue;
 		}
-		count.crowded += (count.disks & plex_disks(config, plex)) != 0;
-		count.disks |= plex_disks(config, plex);
+		count.crowded += (count.disks & copies_plex_disks(config, plex)) != 0;
+		count.disks |= copies_plex_disks(config, plex);
 		count.lasting_disks |= plex->snapshot || plex->leaves || plex->moves_for != 0 ||
 						       plex_was_relocated(config, plex)
 					       ? 0
-					       : plex_disks(config, plex);
+					       : copies_plex_disks(config, plex);
 		count.survivors += current && plex_is_on(config, plex, disk_is_alive);
 
 		const bool lasts = !plex->snapshot && plex->moves_for == 0 && plex->replaces == 0 &&

@@ -47,6 +47,8 @@ bool copies_of_history_are_dead(void);
 /* Returns true if an up-to-date plex has the block, readable, on a disk that is not dead. */
 bool copies_have_block(const Vx__Config *config, const Vx__Vol *vol, uint32_t index);
 
+/* Returns a bit for each disk of the plex. */
+unsigned int copies_plex_disks(const Vx__Config *config, const Vx__Plex *plex);
 bool plex_has_all_writes(const Vx__Vol *vol, const Vx__Plex *plex);
 bool plex_awaits_repair(const Vx__Plex *plex);
 /* Returns true if each disk of the plex is fit. A disk without its label is NULL. */

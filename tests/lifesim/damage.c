@@ -144,3 +144,91 @@ bool damage_blocks_restore(const Vx__Config *config, const Vx__Vol *vol)
 	}
 	return false;
 }
+
+/* ---- the loss of some disks ---- */
+
+bool damage_takes_plexes(const Vx__Config *config, const Vx__Vol *vol, unsigned int disks)
+{
+	const Vx__Vol *part = NULL;
+	bool is_taken = !vol->layered && !volume_is_cached(vol);
+
+	for (size_t i = 0; is_taken && i < config->n_plex; i++) {
+		is_taken = !plex_has_all_writes(vol, config->plex[i]) ||
+			   (copies_plex_disks(config, config->plex[i]) & disks) != 0;
+	}
+	for (uint32_t i = 0; (part = config_subvolume(config, vol, i)) != NULL; i++) {
+		is_taken |= damage_takes_plexes(config, part, disks);
+	}
+	return is_taken;
+}
+
+bool damage_takes_store(const Vx__Config *config, const Vx__Vol *vol, unsigned int disks)
+{
+	for (const Vx__Link *link = vol->link; link != NULL; link = link_behind(config, link)) {
+		const Vx__Vol *store = config_vol_rid(config, link->store_rid);
+
+		if (store != NULL && damage_takes_plexes(config, store, disks)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+bool damage_takes_data(const Vx__Config *config, const Vx__Vol *vol, unsigned int disks)
+{
+	for (const Vx__Link *link = vol->link; link != NULL; link = link_behind(config, link)) {
+		const Vx__Vol *source = config_vol_rid(config, link->source_rid);
+
+		if (source != NULL && damage_takes_plexes(config, source, disks)) {
+			return true;
+		}
+	}
+	return damage_takes_plexes(config, vol, disks) || damage_takes_store(config, vol, disks);
+}
+
+bool damage_takes_config(const Vx__Config *config, unsigned int disks)
+{
+	unsigned int taken = 0, copies = 0;
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const struct san_disk *disk = san_disk_with_id(config->dm[i]->diskid);
+
+		copies += config->dm[i]->nconfig;
+		taken += config->dm[i]->nconfig &&
+			 (disk == NULL || (disks & 1u << (disk - san.disk)) != 0);
+	}
+	return 2 * taken >= copies;
+}
+
+unsigned int damage_used_disks(const Vx__Config *config, const Vx__Vol *vol)
+{
+	unsigned int disks = 0;
+
+	for (size_t i = 0; vol != NULL && i < config->n_plex; i++) {
+		const Vx__Vol *part = config_vol_rid(config, config->plex[i]->vol_rid);
+
+		if (part != NULL && (part->rid == vol->rid || part->upper_rid == vol->rid)) {
+			disks |= copies_plex_disks(config, config->plex[i]);
+		}
+	}
+	return disks;
+}
+
+unsigned int damage_family_disks(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const uint64_t origin = vol->link != NULL ? vol->link->source_rid : vol->rid;
+	unsigned int disks = damage_used_disks(config, vol);
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		const Vx__Vol *other = config->vol[i];
+		const Vx__Link *link = other->link;
+
+		if (link != NULL && (other->rid == origin || link->source_rid == origin ||
+				     link->source_rid == vol->rid)) {
+			disks |= damage_used_disks(config, other) |
+				 damage_used_disks(config, config_vol_rid(config, link->source_rid)) |
+				 damage_used_disks(config, config_vol_rid(config, link->store_rid));
+		}
+	}
+	return disks;
+}

@@ -125,6 +125,15 @@ static void words_of_values(struct words *words)
 	snprintf(words->of['o'], WORD_SIZE, "%um", 3 + (unsigned int)random_below(FOR_COMMANDS, 5));
 }
 
+static void words_of_hosts(struct words *words)
+{
+	const uint64_t first = random_below(FOR_COMMANDS, world.host_count);
+	const uint64_t second = first + 1 + random_below(FOR_COMMANDS, world.host_count - 1);
+
+	word_set(words, 'H', world.host[first].node);
+	word_set(words, 'h', world.host[second % world.host_count].node);
+}
+
 /* Returns the volume that the script is about, which may be a subvolume. */
 static const Vx__Vol *words_of_records(struct words *words, const Vx__Config *config,
 				       struct drawn *drawn)
@@ -225,6 +234,9 @@ static unsigned int action_weight(size_t index)
 	if ((actions[index].purpose & OF_RELAYOUT) != 0 && !player_has(WITH_RELAYOUT)) {
 		return 0;
 	}
+	if ((actions[index].purpose & OF_LOCAL) != 0 && !player_has(WITH_LOCAL)) {
+		return 0;
+	}
 	if (factor[index] == 0) {
 		factor[index] = random_chance(FOR_COMMANDS, 15) ? 12 : 1;
 		if (draw_favours != NULL &&
@@ -281,6 +293,7 @@ static bool draw_once(const Vx__Config *config, const char *verb, struct drawn *
 	script_choose(drawn->action->script, drawn->script, sizeof(drawn->script));
 	words_of_disks(&words, config);
 	words_of_values(&words);
+	words_of_hosts(&words);
 
 	const Vx__Vol *vol = words_of_records(&words, config, drawn);
 

@@ -9,7 +9,8 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
 
-static bool has_permanent_damage, wipe_is_due;
+static bool has_permanent_damage;
+static uint32_t due_kinds;
 
 /* What the lines of one fault have in common. */
 struct draft {
@@ -123,11 +124,11 @@ static void draw_kind(const struct draft *draft, enum fault_kind kind)
 		emit(draft, "interrupt");
 		break;
 	case FAULT_path:
-		if (draft->disk->host != NULL && draft->disk->host != draft->host) {
-			emit(draft, "link hosts=%s for=%ums", host, draft->for_ms);
-		} else {
-			emit(draft, "path hosts=%s disks=%s for=%ums", host, disk, draft->for_ms);
-		}
+		emit(draft, "path hosts=%s disks=%s for=%ums",
+		     (draft->disk->host ?: draft->host)->node, disk, draft->for_ms);
+		break;
+	case FAULT_link:
+		emit(draft, "link hosts=%s for=%ums", host, draft->for_ms);
 		break;
 	case FAULT_disk:
 		emit(draft, "disk disks=%s for=%ums", disk, draft->for_ms);
@@ -170,7 +171,9 @@ static void draw_kind(const struct draft *draft, enum fault_kind kind)
 		draw_damage(draft, kind);
 		break;
 	case FAULT_wipe:
-		wipe_is_due = true;
+	case FAULT_decay:
+	case FAULT_rollback:
+		due_kinds |= 1u << kind;
 		break;
 	case FAULT_hang:
 		emit(draft, "hang hosts=%s disks=%s for=%ums", below(2) == 0 ? host : "all", disk,
@@ -183,13 +186,10 @@ static void draw_kind(const struct draft *draft, enum fault_kind kind)
 		break;
 	case FAULT_pool:
 	case FAULT_holes:
+	case FAULT_nospace:
 		emit(draft, "%s disks=%s for=%ums", fault_forms[kind].name, disk, draft->for_ms);
 		break;
-	case FAULT_nospace:
-	case FAULT_decay:
-	case FAULT_rollback:
 	case FAULT_caches:
-	case FAULT_link:
 	case FAULT_KIND_COUNT:
 		break;
 	}
@@ -210,10 +210,10 @@ void draw_fault(uint32_t kinds, uint64_t within_us, const char *trigger)
 	draw_kind(&draft, kind);
 }
 
-bool draw_fault_take_wipe(void)
+bool draw_fault_take_due(enum fault_kind kind)
 {
-	const bool was_due = wipe_is_due;
+	const bool was_due = (due_kinds & 1u << kind) != 0;
 
-	wipe_is_due = false;
+	due_kinds &= ~(1u << kind);
 	return was_due;
 }

@@ -3,15 +3,14 @@
 #ifndef VX_TESTS_LIFESIM_DRAW_FAULT_H
 #define VX_TESTS_LIFESIM_DRAW_FAULT_H
 
-#include <stdbool.h>
-#include <stdint.h>
+#include "tests/lifesim/faults.h"
 
 /*
  * Draws one fault of the kinds, if there are any. It begins less than within_us after now, or
  * after the next line of the log that matches trigger, unless that is NULL.
  */
 void draw_fault(uint32_t kinds, uint64_t within_us, const char *trigger);
-/* Returns true, once, if a wipe was drawn. It is a step of its own. */
-bool draw_fault_take_wipe(void);
+/* Returns true, once, if a wipe, a rollback or decay was drawn. Each is a step of its own. */
+bool draw_fault_take_due(enum fault_kind kind);
 
 #endif

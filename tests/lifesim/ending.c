@@ -15,6 +15,7 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/relayouts.h"
+#include "tests/lifesim/restarts.h"
 #include "tests/lifesim/restore.h"
 #include "tests/lifesim/tally.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
@@ -213,6 +214,7 @@ static bool end_wait_for_relayouts(void)
 void ending_play_finish(const struct step *step)
 {
 	(void)step;
+	restarts_end();
 	if (!end_wait_for_group()) {
 		return;
 	}

@@ -22,6 +22,8 @@
 #define OUTAGE_WAIT_S 600 /* the default of vxha.conf */
 #define ODD_DISKS 0x15
 #define EVEN_DISKS 0x2a
+#define OWNERSHIP_FAULTS \
+	(1u << FAULT_race | 1u << FAULT_seizure | 1u << FAULT_twin | 1u << FAULT_site)
 
 /* What a fault does to one host, disk or path until it ends. */
 struct effect {
@@ -42,6 +44,7 @@ struct faults faults;
 
 static LIST_HEAD(, effect) effects;
 static uint64_t last_us[FAULT_KIND_COUNT]; /* when a fault of the kind last began or ended */
+static uint64_t last_on_disk_us[DISKS_MAX][FAULT_KIND_COUNT];
 static uint8_t *saved_bytes[DISKS_MAX];
 
 static void fault_on_end(void *ctx)
@@ -70,7 +73,29 @@ void faults_note(enum fault_kind kind)
 	}
 }
 
+void faults_note_disks(enum fault_kind kind, unsigned int disks)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		last_on_disk_us[i][kind] =
+			(disks & 1u << i) != 0 ? world.now_us : last_on_disk_us[i][kind];
+	}
+	if (faults.first_us == 0 && disks != 0 && (FAULTS_HARMLESS & 1u << kind) == 0) {
+		faults.first_us = world.now_us;
+	}
+}
+
 /* ---- effects that last ---- */
+
+/* With two hosts, the link of one is that of the other. */
+static unsigned int effect_disks(const struct effect *effect)
+{
+	if (effect->disk != NULL) {
+		return 1u << (effect->disk - san.disk);
+	}
+	return effect->kind == FAULT_link && world.host_count == 2
+		       ? local_disks_of(&world.host[0]) | local_disks_of(&world.host[1])
+		       : local_disks_of(effect->host);
+}
 
 static void effect_switch(const struct effect *effect, bool on)
 {
@@ -79,6 +104,8 @@ static void effect_switch(const struct effect *effect, bool on)
 	const int change = on ? 1 : -1;
 
 	faults.changed_us = last_us[effect->kind] = world.now_us;
+	faults_note_disks(disk != NULL || effect->kind == FAULT_link ? effect->kind : FAULT_disk,
+			  effect_disks(effect));
 	if (effect->kind == FAULT_link) {
 		assert(host != NULL);
 		world_trace("FAULT %s %s its data link", host->node, on ? "loses" : "regains");
@@ -334,24 +361,43 @@ static void fault_sector(const struct step *step, struct san_disk *disk)
 	disk->bad_offset = step->offset;
 }
 
+void faults_decay(struct san_disk *disk, uint64_t offset)
+{
+	world_trace("FAULT byte %llu of %s decays", (unsigned long long)offset, disk->name);
+	faults_note(FAULT_decay);
+	write_cache_flush(disk);
+	disk->bytes[offset] ^= UINT8_MAX;
+	disk->is_used[offset / VX_BLOCK] = true;
+}
+
 static void fault_decay(const struct step *step, struct san_disk *disk)
 {
-	world_trace("FAULT byte %llu of %s decays", (unsigned long long)step->offset, disk->name);
+	faults_decay(disk, step->offset);
+}
+
+void faults_save_disk(const struct san_disk *disk)
+{
+	uint8_t **saved = &saved_bytes[disk - san.disk];
+
+	*saved = memcpy(*saved ?: world_alloc(DISK_BYTES), disk->bytes, DISK_BYTES);
+}
+
+void faults_roll_back(struct san_disk *disk)
+{
+	world_trace("FAULT %s is rolled back", disk->name);
+	faults.changed_us = world.now_us;
+	faults_note(FAULT_rollback);
+	faults_note_disks(FAULT_rollback, 1u << (disk - san.disk));
 	write_cache_flush(disk);
-	disk->bytes[step->offset] ^= UINT8_MAX;
-	disk->is_used[step->offset / VX_BLOCK] = true;
+	memcpy(disk->bytes, saved_bytes[disk - san.disk], DISK_BYTES);
 }
 
 static void fault_rollback(const struct step *step, struct san_disk *disk)
 {
-	const uint8_t *bytes = saved_bytes[disk - san.disk];
-
-	if (bytes == NULL) {
+	if (saved_bytes[disk - san.disk] == NULL) {
 		world_fail("SETUP line %u needs an earlier save-disk %s", step->line, disk->name);
 	}
-	world_trace("FAULT %s is rolled back", disk->name);
-	write_cache_flush(disk);
-	memcpy(disk->bytes, bytes, DISK_BYTES);
+	faults_roll_back(disk);
 }
 
 /* No volume manager can notice the loss of a cache under a host that goes on. */
@@ -411,6 +457,7 @@ static void fault_begin(void *ctx)
 	fault_on_end(NULL);
 	faults.begun += kind != FAULT_interrupt && kind != FAULT_clock;
 	faults_note(kind);
+	faults_note_disks(kind, (unsigned int)step->disks);
 
 	for (unsigned int i = 0; handlers[kind].of_host != NULL && i < world.host_count; i++) {
 		if (selects(step->hosts, i)) {
@@ -493,8 +540,7 @@ void faults_play_save(const struct step *step)
 {
 	for (unsigned int i = 0; i < san.disk_count; i++) {
 		if (selects(step->disks, i)) {
-			saved_bytes[i] = memcpy(saved_bytes[i] ?: world_alloc(DISK_BYTES),
-						san.disk[i].bytes, DISK_BYTES);
+			faults_save_disk(&san.disk[i]);
 		}
 	}
 }
@@ -514,9 +560,49 @@ bool faults_since(uint32_t kinds, uint64_t since_us)
 	return (seen & kinds) != 0;
 }
 
+static uint64_t lately_us(void)
+{
+	return world.now_us - MIN(world.now_us, 2 * CALM_US);
+}
+
 bool faults_lately(uint32_t kinds)
 {
-	return faults_since(kinds, world.now_us > 2 * CALM_US ? world.now_us - 2 * CALM_US : 0);
+	return faults_since(kinds, lately_us());
+}
+
+unsigned int faults_disks_since(uint32_t kinds, uint64_t since_us)
+{
+	unsigned int disks = (kinds & 1u << FAULT_disk) != 0 ? local_disks_away() : 0;
+
+	if (faults_since(kinds & OWNERSHIP_FAULTS, since_us)) {
+		return (1u << san.disk_count) - 1;
+	}
+	for (struct effect *at = LIST_FIRST(&effects); at != NULL; at = LIST_NEXT(at, link)) {
+		disks |= !at->has_ended && (kinds & 1u << at->kind) != 0 ? effect_disks(at) : 0;
+	}
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		for (unsigned int kind = 0; kind < FAULT_KIND_COUNT; kind++) {
+			if ((kinds & 1u << kind) != 0 && last_on_disk_us[i][kind] > since_us) {
+				disks |= 1u << i;
+			}
+		}
+	}
+	return disks;
+}
+
+unsigned int faults_disks_lately(uint32_t kinds)
+{
+	return faults_disks_since(kinds, lately_us());
+}
+
+bool faults_are_absent_since(uint64_t since_us)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if (san.disk[i].dead || san.disk[i].bad_offset != 0) {
+			return false;
+		}
+	}
+	return !faults_since(~(1u << FAULT_interrupt | 1u << FAULT_clock), since_us);
 }
 
 void faults_await_calm(void)
@@ -530,7 +616,7 @@ void faults_await_calm(void)
 bool faults_are_calm(void)
 {
 	for (unsigned int i = 0; i < world.host_count; i++) {
-		if (!world.host[i].up) {
+		if (!world.host[i].up || world.host[i].has_left) {
 			return false;
 		}
 	}

@@ -42,9 +42,9 @@
 	X(holes, "disks", true, "a disk rejects holes") \
 	X(nospace, "disks", true, "a disk refuses all writes for lack of space") \
 	X(decay, "disks offset", false, "a byte changes without a write") \
-	X(rollback, "disks", false, "a disk returns to the content that save-disk has kept") \
-	X(caches, "", false, "the disks lose their write caches, if all hosts are off") \
-	X(link, "hosts", true, "the data link of a host is cut, and Corosync's is not")
+	X(rollback, "disks", false, "a disk returns to an earlier content") \
+	X(link, "hosts", true, "the data link of a host is cut, and Corosync's is not") \
+	X(caches, "", false, "the disks lose their write caches, if all hosts are off")
 
 #define FAULT_KIND_WORD(name, ...) #name " "
 #define FAULT_WORDS FAULT_KINDS(FAULT_KIND_WORD)
@@ -62,8 +62,8 @@ extern const struct fault_form {
 	const char *what;
 } fault_forms[FAULT_KIND_COUNT];
 
-/* The story draws these kinds. Only scripts have the later ones. */
-#define FAULTS_DRAWN ((1u << FAULT_nospace) - 1)
+/* The story draws these kinds. The last one is a part of each blackout. */
+#define FAULTS_DRAWN ((1u << FAULT_caches) - 1)
 /* Those that leave no disk behind the others. */
 #define FAULTS_HARMLESS \
 	(1u << FAULT_caches | 1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | \
@@ -93,16 +93,31 @@ struct san_disk;
 
 /* The disk is away for all hosts, from now on. */
 void faults_cut_disk(const struct san_disk *disk, uint64_t duration_us);
+/* Keeps the content of the disk; gives it back; inverts one byte. */
+void faults_save_disk(const struct san_disk *disk);
+void faults_roll_back(struct san_disk *disk);
+void faults_decay(struct san_disk *disk, uint64_t offset);
 /* Returns true if a fault of these kinds, a bit for each, has been in effect since that time. */
 bool faults_since(uint32_t kinds, uint64_t since_us);
 /* The same for the last minute. Damage that stays counts only at its beginning. */
 bool faults_lately(uint32_t kinds);
-/* Records that a fault of the kind begins. */
+/*
+ * The same two, but they return a bit for each disk that such a fault has hit. A disk whose host is
+ * away has the fault "disk", and a fight for the ownership hits all disks.
+ */
+unsigned int faults_disks_since(uint32_t kinds, uint64_t since_us);
+unsigned int faults_disks_lately(uint32_t kinds);
+/* Returns true if no disk is damaged, and no fault since that time has harmed a host or a disk. */
+bool faults_are_absent_since(uint64_t since_us);
+/* Records that a fault of the kind begins; that it is in effect on the disks of the mask. */
 void faults_note(enum fault_kind kind);
+void faults_note_disks(enum fault_kind kind, unsigned int disks);
 /* Waits until the timed faults have ended, and all hosts have noticed. */
 void faults_await_calm(void);
-/* Returns true if all hosts are up, and no fault has begun or ended for so long that all have
- * noticed. */
+/*
+ * Returns true if all hosts are up and none has left, and for so long no fault, stop or start has
+ * begun or ended that all have noticed.
+ */
 bool faults_are_calm(void);
 /* Returns true if all disks have been away for so long that waiting I/O may fail. */
 bool faults_have_long_outage(void);

@@ -17,6 +17,7 @@
 
 #define JOIN_TIMEOUT_MS 60000
 #define MONITOR_US (3 * SECONDS)
+#define REBOOT_US (3 * SECONDS) /* The ring has lost the host by then. */
 
 static void host_on_process_end(struct process *process)
 {
@@ -166,6 +167,18 @@ void host_crash(struct host *host, uint64_t off_us)
 	corosync_on_power(host);
 	fencer_begin(host);
 	world_later(off_us, NULL, host_boot_when_fenced, host);
+}
+
+void host_reboot(struct host *host)
+{
+	world_trace("%s shuts down", host->node);
+	while (host_first_process(host) != NULL) {
+		process_kill(host_first_process(host));
+	}
+	host->up = false;
+	local_on_shutdown(host);
+	corosync_on_power(host);
+	world_later(world_delay(REBOOT_US, 2 * REBOOT_US), NULL, host_boot_when_fenced, host);
 }
 
 struct host *host_any(enum generator generator)

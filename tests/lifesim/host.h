@@ -14,6 +14,8 @@ void hosts_create(unsigned int count, const char *settings);
 void host_boot(struct host *host);
 /* The host loses its power, and boots again when it is fenced and off_us have passed. */
 void host_crash(struct host *host, uint64_t off_us);
+/* A host that has left shuts down in order, and boots again. */
+void host_reboot(struct host *host);
 bool host_is_member(struct host *host);
 bool host_is_master(struct host *host);
 /* Returns a host that is up, or NULL. */
@@ -41,6 +43,8 @@ struct shell_job *shell_start(struct host *host, const char *line);
 int shell_wait(struct shell_job *job, uint64_t limit_us);
 /* Both, with a limit that only a command which hangs reaches. */
 __attribute__((format(printf, 2, 3))) int shell_run(struct host *host, const char *format, ...);
+/* Returns true if a change may still be the work of that utility, which may be NULL. */
+bool shell_may_act(const struct process *utility);
 /* Asks a daemon of the host. Returns NULL if it does not answer; proto_free() the answer. */
 Vx__Ipc *shell_ask(struct host *host, const char *service, Vx__Ipc *question, int timeout_ms);
 

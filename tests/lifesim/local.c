@@ -23,6 +23,38 @@ void local_assign_disks(void)
 	}
 }
 
+unsigned int local_disks_of(const struct host *host)
+{
+	unsigned int disks = 0;
+
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		disks |= san.disk[i].host == host ? 1u << i : 0;
+	}
+	return disks;
+}
+
+unsigned int local_hosts_of(unsigned int disks)
+{
+	unsigned int hosts = 0;
+
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		hosts |= (local_disks_of(&world.host[i]) & disks) != 0 ? 1u << i : 0;
+	}
+	return hosts;
+}
+
+unsigned int local_disks_away(void)
+{
+	unsigned int disks = 0;
+
+	for (const struct host *host = world.host; host < world.host + world.host_count; host++) {
+		if (!host->up || (host->stays_out && !host->is_stopping && !host->is_starting)) {
+			disks |= local_disks_of(host);
+		}
+	}
+	return disks;
+}
+
 /* vxconfigd finds only the disks of its own host. */
 WRAP(int, glob, const char *pattern, int flags, int (*on_error)(const char *, int), glob_t *found)
 {
@@ -86,10 +118,10 @@ void local_translate(const struct host *host, const char *line, char *out_line, 
 /* Only the writes of that host's own applications may be undone, because those have ended too. */
 void local_on_loss(const struct host *host)
 {
-	if (san.disk[0].host == NULL) {
+	if (san.disk[0].host == NULL || (host->has_left && !host->is_starting && host->up)) {
 		return;
 	}
-	faults_note(FAULT_disk);
+	faults_note_disks(FAULT_disk, local_disks_of(host));
 	for (unsigned int i = 0; i < san.disk_count && !host->up; i++) {
 		if (san.disk[i].host == host) {
 			write_cache_lose(&san.disk[i]);
@@ -100,6 +132,15 @@ void local_on_loss(const struct host *host)
 		model_lose_unflushed(model.volume[i], host);
 	}
 	local_on_disk_fault();
+}
+
+void local_on_shutdown(const struct host *host)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if (san.disk[i].host == host) {
+			write_cache_flush(&san.disk[i]);
+		}
+	}
 }
 
 static bool disk_awaits_view(unsigned int index)

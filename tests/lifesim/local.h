@@ -7,6 +7,11 @@
 
 /* Gives the disks to the hosts in turn. */
 void local_assign_disks(void);
+/* The next three take and return a bit for each disk or host. A shared disk has no host. */
+unsigned int local_disks_of(const struct host *host);
+unsigned int local_hosts_of(unsigned int disks);
+/* Returns the disks of the hosts that are off, or out and not about to start. */
+unsigned int local_disks_away(void);
 /* Types vxdisk setup with these options on the disk's host, if any. Returns false after an error.
  */
 bool local_set_up(struct host *host, const struct san_disk *disk, const char *options);
@@ -16,6 +21,8 @@ void local_export_all(void);
 void local_translate(const struct host *host, const char *line, char *out_line, size_t size);
 /* The host's vxiod has ended. If the host is off, its disks have also lost their caches. */
 void local_on_loss(const struct host *host);
+/* The host goes off in order, so its disks write their caches back. */
+void local_on_shutdown(const struct host *host);
 /* V191: a write that was not flushed may be undone if one host loses its cache and another its
  * disk. */
 void local_on_disk_fault(void);

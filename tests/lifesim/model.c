@@ -7,10 +7,11 @@
 #include "base/format/cow_size.h"
 #include "base/limits.h"
 #include "base/proto.h"
+#include "tests/lifesim/absences.h"
 #include "tests/lifesim/copies.h"
-#include "tests/lifesim/damage.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
+#include "tests/lifesim/links.h"
 #include "tests/lifesim/loads.h"
 #include "tests/lifesim/owners.h"
 #include "tests/lifesim/relayouts.h"
@@ -278,45 +279,6 @@ static void volume_link(struct model_volume *volume, const Vx__Link *link)
 	}
 }
 
-/* V136: a crash or an outage of all disks is no reason to give a snapshot up. */
-static void link_check_fault(const struct model_volume *volume, const Vx__Link *link)
-{
-	const Vx__Link *old = volume->vol->link;
-
-	if (link == NULL || old == NULL || old->fault == VX__LINK_FAULT__LINK_FAILED ||
-	    model.starts_over) {
-		return;
-	}
-	evaluates(INVALID, faults_lately(FAULTS_HARMLESS) && !faults_lately(~FAULTS_HARMLESS));
-	if (link->fault == VX__LINK_FAULT__LINK_FAILED &&
-	    !exempts(SNAPSHOT_DISK, faults_lately(~(FAULTS_HARMLESS | 1u << FAULT_sector)) ||
-					    !damage_spares_target(volume->records, volume->vol))) {
-		world_fail("INVALID snapshot %s is given up, although no disk has failed",
-			   volume->vol->name);
-	}
-}
-
-/* V143: a cache overflows only at its limit, or if its disks are full. */
-static void link_check_overflow(const struct model_volume *volume, const Vx__Link *link)
-{
-	const Vx__Link *old = volume->vol->link;
-
-	if (!evaluates(LIMIT, link != NULL && old != NULL && !model.starts_over &&
-				      link->fault == VX__LINK_FAULT__LINK_OVERFLOWED &&
-				      old->fault != link->fault)) {
-		return;
-	}
-	const Vx__Vol *cache = config_vol_rid(volume->records, volume->vol->link->store_rid);
-
-	if (cache->store->autogrow && cache->len + COW_REGION_SECTORS <= cache->store->max_len &&
-	    copies_have_room(volume->records, cache) &&
-	    !exempts(GROWTH_REFUSED, faults_lately(~FAULTS_HARMLESS) ||
-					     !damage_spares_volume(volume->records, cache))) {
-		world_fail("LIMIT snapshot %s is given up, although its cache could grow",
-			   volume->vol->name);
-	}
-}
-
 /* A volume that returns from another group has new record ids, and its old content. */
 static struct model_volume *volume_return(const Vx__Config *config, const Vx__Vol *vol)
 {
@@ -332,24 +294,6 @@ static struct model_volume *volume_return(const Vx__Config *config, const Vx__Vo
 		}
 	}
 	return NULL;
-}
-
-/* V138: no command takes from a valid link the source or the store that it needs. */
-static void link_check_needs(const struct model_volume *volume, const Vx__Config *config,
-			     const Vx__Link *link)
-{
-	const Vx__Link *old = volume->vol->link;
-
-	if (old == NULL || old == link || link == NULL || link->id != old->id ||
-	    link->source_rid == 0 || model.starts_over || !link_is_valid(volume->records, old)) {
-		return;
-	}
-	const Vx__Vol *source = config_vol_rid(config, link->source_rid);
-
-	if (source == NULL || source->len < link->len ||
-	    config_vol_rid(config, link->store_rid) == NULL) {
-		world_fail("LOST volume %s loses data that it shows", volume->vol->name);
-	}
 }
 
 static bool volume_gets_other_disk(const struct model_volume *volume, const Vx__Config *config)
@@ -379,9 +323,7 @@ static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
 	}
 	volume = volume ?: volume_return(config, vol) ?: volume_add(vol);
 	volume->had_disk_replaced |= volume_gets_other_disk(volume, config);
-	link_check_fault(volume, vol->link);
-	link_check_overflow(volume, vol->link);
-	link_check_needs(volume, config, vol->link);
+	links_on_change(volume, config, vol->link);
 	if (exempts(REPLACED, volume->forfeits) || vol->store != NULL) {
 		model_forget(volume);
 	} else if (model.starts_over) {
@@ -419,6 +361,7 @@ static void model_follow(const Vx__Config *config)
 	}
 	sites_on_change(model.config, config);
 	relayouts_on_change(model.config, config);
+	absences_on_change(model.config, config);
 	model.config = config;
 	model.starts_over = model.goes_back = false;
 }

@@ -180,6 +180,7 @@ struct process *process_start(struct host *host, const char *name, int (*fn)(voi
 	struct main_call *call = world_alloc(sizeof(*call));
 
 	*process = (struct process){ .host = host, .name = name, .pid = ++last_pid, .alive = true };
+	process->began_us = world.now_us;
 	*call = (struct main_call){ fn, ctx };
 	LIST_INSERT_HEAD(&world.processes, process, link);
 	thread_start(process, process_main, call);

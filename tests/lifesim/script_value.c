@@ -57,6 +57,7 @@ static const struct key {
 	{ "result", WORD, AT(result), RESULT_WORDS },
 	{ "daemon", WORD, AT(daemon), DAEMON_WORDS },
 	{ "site", WORD, AT(site), SITE_WORDS },
+	{ "during", WORD, AT(during), DURING_WORDS },
 	{ "for", DURATION, AT(for_us), "" },
 	{ "after", DURATION, AT(after_us), "" },
 	{ "within", DURATION, AT(within_us), "" },

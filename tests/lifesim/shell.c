@@ -11,6 +11,7 @@
 #include "base/proto.h"
 #include "base/text.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/links.h"
 #include "tests/lifesim/local.h"
 #include "tests/lifesim/ipc.h"
 #include "tests/lifesim/owners.h"
@@ -121,6 +122,7 @@ struct shell_job *shell_start(struct host *host, const char *line)
 	job->stream = open_memstream(&job->shown.output, &job->length);
 	job->shown.process = process_start(host, job->argv[0], job_main, job);
 	job->shown.process->output = job->stream;
+	links_on_command(line, job->shown.process);
 	if (!host->up) {
 		process_kill(job->shown.process);
 	}
@@ -149,6 +151,14 @@ int shell_run(struct host *host, const char *format, ...)
 	vsnprintf(line, sizeof(line), format, args);
 	va_end(args);
 	return shell_wait(shell_start(host, line), HANG_US);
+}
+
+/* The reply may overtake the load of the change, and the request outlives a killed utility. */
+bool shell_may_act(const struct process *utility)
+{
+	return utility != NULL &&
+	       (utility->alive ||
+		world.now_us < utility->ended_us + (utility->status < 0 ? HANG_US : 20 * MS));
 }
 
 static int question_main(void *ctx)

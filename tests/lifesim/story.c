@@ -9,6 +9,7 @@
 #include "tests/lifesim/command.h"
 #include "tests/lifesim/draw.h"
 #include "tests/lifesim/draw_fault.h"
+#include "tests/lifesim/draw_restart.h"
 #include "tests/lifesim/estate.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/moves.h"
@@ -29,6 +30,7 @@
 static struct {
 	uint32_t kinds;
 	unsigned int fault_percent;
+	unsigned int restart_percent;
 	bool opens_with_moves;
 } story;
 
@@ -279,6 +281,34 @@ static void draw_step(const char *node)
 	draw_features(node);
 }
 
+/* Each turn begins with a query, so the records are fresh enough for one more command. */
+static void draw_restart_command(const char *node)
+{
+	draw_command(node, NULL);
+}
+
+static void draw_turn(const char *node)
+{
+	const struct model_volume *volume = model_any(FOR_COMMANDS);
+	const bool is_calm = volume != NULL && faults.pending == 0 && faults_are_calm();
+
+	if (faults.pending == 0 && draw_fault_take_due(FAULT_wipe)) {
+		play("wipe choices=%u", choices());
+	} else if (is_calm && draw_fault_take_due(FAULT_rollback)) {
+		play("roll-back %s during=%s choices=%u", node,
+		     script_words(DURING_WORDS, 1u << below(DURING_COUNT)), choices());
+	} else if (is_calm && draw_fault_take_due(FAULT_decay)) {
+		play("decay %s %s choices=%u", node, volume->vol->name, choices());
+	} else if (is_calm && player_has(WITH_MOVES) && chance(10)) {
+		draw_split(node, volume->vol->name);
+	} else if (volume != NULL && admin.config->dg->shared && chance(story.restart_percent)) {
+		maybe_fault(story.fault_percent, 3 * SECONDS);
+		draw_restart(draw_restart_command);
+	} else {
+		draw_step(node);
+	}
+}
+
 /* Returns true if the group is there. */
 static bool draw_await(void)
 {
@@ -297,7 +327,8 @@ static bool draw_await(void)
 void story_draw(void)
 {
 	if (!story.opens_with_moves) {
-		const unsigned int disks = (1u << (san.disk_count - below(2))) - 1;
+		const bool has_spare = !player_has(WITH_LOCAL) || san.disk_count > world.host_count;
+		const unsigned int disks = (1u << (san.disk_count - (has_spare && chance(50)))) - 1;
 
 		play("init-group %s disks=%s", node_any(), script_words(DISK_WORDS, disks));
 	} else if (!draw_moves()) {
@@ -306,14 +337,7 @@ void story_draw(void)
 	play("start-applications");
 	for (unsigned int step = story.opens_with_moves ? STEPS / 2 : 0;
 	     step < STEPS && draw_await(); step++) {
-		if (faults.pending == 0 && draw_fault_take_wipe()) {
-			play("wipe choices=%u", choices());
-		} else if (player_has(WITH_MOVES) && faults.pending == 0 && faults_are_calm() &&
-			   model_any(FOR_COMMANDS) != NULL && chance(10)) {
-			draw_split(admin.host->node, model_any(FOR_COMMANDS)->vol->name);
-		} else {
-			draw_step(admin.host->node);
-		}
+		draw_turn(admin.host->node);
 	}
 	play("finish choices=%u", choices());
 	if (admin.config != NULL && admin.config->dg->history != NULL) {
@@ -340,6 +364,23 @@ static uint32_t draw_kinds(uint32_t allowed)
 	return kinds;
 }
 
+/* The features of a SAN exclude local disks. */
+static uint64_t draw_head_features(uint64_t forced)
+{
+	const uint64_t of_san = WITH_SITES | WITH_MOVES | WITH_REPAIRS | WITH_IOSHIP;
+	uint64_t features = forced | (chance(25) ? WITH_RELAYOUT : 0);
+
+	if ((chance(25) && (forced & of_san) == 0) || (forced & WITH_LOCAL) != 0) {
+		return (features & ~of_san) | WITH_LOCAL | WITH_SHARED;
+	}
+	features |= chance(13) ? WITH_IOSHIP | WITH_SHARED : 0;
+	features |= chance(42) ? WITH_SHARED : 0;
+	features |= chance(27) ? WITH_SITES : 0;
+	features |= chance(33) ? WITH_REPAIRS : 0;
+	features |= chance(37) ? WITH_MOVES : 0;
+	return features;
+}
+
 void story_begin(uint64_t seed, const struct story_options *options, struct script *out_script)
 {
 	struct script_head *head = &out_script->head;
@@ -347,23 +388,25 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	random_seed(FOR_COMMANDS, seed);
 	random_seed(FOR_FAULTS, seed);
 	script_init(out_script, "story");
-	head->features = options->features | (chance(60) ? WITH_SHARED : 0);
-	head->features |= chance(20) ? WITH_SITES : 0;
-	head->features |= chance(25) ? WITH_RELAYOUT : 0;
-	head->features |= chance(25) ? WITH_REPAIRS : 0;
-	head->features |= chance(28) ? WITH_MOVES : 0;
-	head->features &= (head->features & WITH_LOCAL) != 0
-				  ? ~(uint64_t)(WITH_SITES | WITH_MOVES | WITH_REPAIRS)
-				  : UINT64_MAX;
+	head->features = draw_head_features(options->features);
+
+	const bool is_local = (head->features & WITH_LOCAL) != 0;
+	const uint32_t allowed = is_local				 ? LOCAL_FAULTS
+				 : (head->features & WITH_IOSHIP) != 0 ? UINT32_MAX
+									 : ~(1u << FAULT_link);
+
 	story.opens_with_moves = chance(50) && (head->features & WITH_MOVES) != 0;
-	story.kinds = draw_kinds(options->kinds &
-				 ((head->features & WITH_LOCAL) != 0 ? LOCAL_FAULTS : UINT32_MAX));
+	story.kinds = draw_kinds(options->kinds & allowed);
+	story.restart_percent = is_local || chance(30) ? 3 + below(10) : 0;
 	story.fault_percent = 3 + (unsigned int)random_below(FOR_FAULTS, 15);
 	head->features |= (story.kinds & 1u << FAULT_rival) != 0 ? WITH_TAKEOVER : 0;
 	head->hosts = 2 + below(HOSTS_MAX - 1);
-	head->disks = (head->features & (WITH_SITES | WITH_RELAYOUT | WITH_MOVES)) != 0
-			      ? DISKS_MAX
-			      : 3 + below(DISKS_MAX - 2);
+	if ((head->features & (WITH_SITES | WITH_RELAYOUT | WITH_MOVES)) != 0) {
+		head->disks = DISKS_MAX;
+	} else {
+		head->disks = is_local ? head->hosts + below(head->hosts + 1)
+				       : 3 + below(DISKS_MAX - 2);
+	}
 	head->features |= chance(10) ? WITH_HOLES_IGNORED : 0;
 	head->features |= seed % 2 == 0 ? WITH_HANDOVERS : 0;
 	head->first_delays = head->last_delays = head->applications = seed;

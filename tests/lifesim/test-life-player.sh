@@ -35,6 +35,7 @@ done <<'LINES'
 2|run a: vxprint; ls|is not a command
 2|fault path hosts=a|needs disks=
 2|fault death disks=lun1 for=1s|takes no for
+2|roll-back a during=lunch|is not one of
 2|fault disk disks=lun4|this script's disks
 2|expect-log output="(a"|regular expression
 2|expect-log output="a|not closed

@@ -29,6 +29,7 @@ struct host {
 	bool up;
 	bool is_starting, is_stopping; /* Pacemaker is starting or stopping vxha on it. */
 	bool stays_out; /* Its supervisor does not let it join the cluster. */
+	bool has_left;	/* The step "stop" has taken it out, and it has not joined since. */
 	unsigned int boots;
 	uint64_t booted_us;
 	unsigned int power_cuts; /* the faults that keep it off */
@@ -44,7 +45,7 @@ struct process {
 	pid_t pid;
 	bool alive, is_daemon;
 	int status; /* once it has ended: its exit code, or minus the signal */
-	uint64_t ended_us;
+	uint64_t began_us, ended_us;
 	struct thread *waiter;
 	FILE *output;				/* NULL, or its stdout and stderr */
 	void (*started)(void *ctx, int status); /* a daemon is ready, or has given up */

@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * RESYNC: an orderly stop costs no copy of a region that nobody has written. This file sees each
+ * request and each copy in the engine of vxiod, so it covers caches and subvolumes too.
+ */
+#include "tests/lifesim/absences.h"
+
+#include <sys/param.h>
+
+#include "base/format/drl_size.h"
+#include "base/proto.h"
+#include "tests/lifesim/copies.h"
+#include "tests/lifesim/faults.h"
+#include "tests/lifesim/host.h"
+#include "tests/lifesim/local.h"
+#include "tests/lifesim/restarts.h"
+#include "tests/lifesim/tally.h"
+#include "tests/lifesim/wrap.h"
+#include "volio/engine/copy.h"
+#include "vxconfigd/metadata/record/record.h"
+
+/* On disks as small as these, all regions and grains have the least length. */
+#define REGION_BYTES ((uint64_t)DRL_REGION_MIN_SECTORS * VX_SECTOR)
+#define REGIONS_MAX (DISKS_MAX * DISK_BYTES / REGION_BYTES)
+
+/* When each region of a volume was last written, zeroed or discarded. */
+struct writes {
+	SLIST_ENTRY(writes) link;
+	uint64_t vol_rid;
+	uint64_t last_us[REGIONS_MAX];
+};
+
+/* It lasts until the plex is up to date again. */
+struct absence {
+	SLIST_ENTRY(absence) link;
+	uint64_t plex_rid; /* 0: it has ended */
+	uint64_t since_us;
+	bool lacks_log;	  /* A host with an up-to-date mirror had no log. */
+	bool was_changed; /* by a command, a relocation or the growth of a cache */
+};
+
+static SLIST_HEAD(, writes) all_writes;
+static SLIST_HEAD(, absence) absences;
+
+/* ---- requests ---- */
+
+static struct writes *writes_of(uint64_t vol_rid)
+{
+	struct writes *writes = SLIST_FIRST(&all_writes);
+
+	while (writes != NULL && writes->vol_rid != vol_rid) {
+		writes = SLIST_NEXT(writes, link);
+	}
+	if (writes == NULL) {
+		writes = world_alloc(sizeof(*writes));
+		writes->vol_rid = vol_rid;
+		SLIST_INSERT_HEAD(&all_writes, writes, link);
+	}
+	return writes;
+}
+
+static void request_note(const struct io_request *request)
+{
+	if (request->kind == IO_READ || request->kind == IO_FLUSH) {
+		return;
+	}
+
+	struct writes *writes = writes_of(request->vio->conf->rid);
+	const uint64_t end = howmany(request->offset + request->length, REGION_BYTES);
+
+	for (uint64_t i = request->offset / REGION_BYTES; i < MIN(end, REGIONS_MAX); i++) {
+		writes->last_us[i] = world.now_us;
+	}
+}
+
+WRAP(void, io_submit, struct io_request *request)
+{
+	request_note(request);
+	__real_io_submit(request);
+}
+
+/* A request may have waited for long. */
+WRAP(void, io_request_put, struct io_request *request)
+{
+	request_note(request);
+	__real_io_request_put(request);
+}
+
+/* ---- the records ---- */
+
+static struct absence *absence_of(uint64_t plex_rid)
+{
+	struct absence *absence = SLIST_FIRST(&absences);
+
+	while (absence != NULL && absence->plex_rid != plex_rid) {
+		absence = SLIST_NEXT(absence, link);
+	}
+	return absence;
+}
+
+/* V192: the marks of a mirror's host must not depend on another host. */
+static bool mirrors_have_logs(const Vx__Config *config, const Vx__Vol *vol)
+{
+	unsigned int mirror_hosts = 0, log_hosts = 0;
+
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *plex = config->plex[i];
+		const unsigned int hosts = local_hosts_of(copies_plex_disks(config, plex));
+
+		mirror_hosts |= plex_has_all_writes(vol, plex) ? hosts : 0;
+		log_hosts |= plex->vol_rid == vol->rid && plex->is_log && !plex->detached_by_command
+				     ? hosts
+				     : 0;
+	}
+	return (mirror_hosts & ~log_hosts) == 0;
+}
+
+static void absence_begin(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex)
+{
+	const unsigned int hosts = local_hosts_of(copies_plex_disks(before, plex));
+	uint64_t since_us = FOREVER;
+
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if ((hosts & 1u << i) != 0) {
+			since_us = MIN(since_us, restarts_missed_since(&world.host[i]));
+		}
+	}
+	if (since_us != FOREVER) {
+		struct absence *absence = world_alloc(sizeof(*absence));
+
+		*absence = (struct absence){ .plex_rid = plex->rid,
+					     .since_us = since_us,
+					     .lacks_log = !mirrors_have_logs(before, vol) };
+		SLIST_INSERT_HEAD(&absences, absence, link);
+	}
+}
+
+static bool absence_had_fault(const struct absence *absence)
+{
+	return !faults_are_absent_since(absence->since_us - MIN(absence->since_us, CALM_US)) ||
+	       faults_had(FAULT_decay);
+}
+
+static void plex_follow(const Vx__Config *before, const Vx__Config *after, const Vx__Plex *plex)
+{
+	const Vx__Plex *old = config_plex_rid(before, plex->rid);
+	const Vx__Vol *old_vol = old != NULL ? config_vol_rid(before, old->vol_rid) : NULL;
+	const Vx__Vol *vol = config_vol_rid(after, plex->vol_rid);
+	const bool has_stayed = vol != NULL && old_vol != NULL && vol->rid == old_vol->rid;
+
+	if (has_stayed && plex_has_all_writes(old_vol, old) && !plex_has_all_writes(vol, plex)) {
+		absence_begin(before, old_vol, old);
+	}
+
+	struct absence *absence = absence_of(plex->rid);
+
+	if (absence == NULL) {
+		return;
+	}
+	if (!has_stayed || plex_has_all_writes(vol, plex)) {
+		evaluates(RESYNC, has_stayed && !absence->lacks_log && !absence->was_changed &&
+					  !absence_had_fault(absence));
+		absence->plex_rid = 0;
+		return;
+	}
+	absence->was_changed |= vol->len != old_vol->len || vol->restored != old_vol->restored ||
+				copies_plex_disks(before, old) != copies_plex_disks(after, plex) ||
+				(shell_may_act(faults.utility) &&
+				 (!proto_equal(vol, old_vol) || !proto_equal(plex, old) ||
+				  mirrors_have_logs(after, vol) != mirrors_have_logs(before, vol)));
+}
+
+void absences_on_change(const Vx__Config *before, const Vx__Config *after)
+{
+	if (before == NULL || model.starts_over) {
+		SLIST_INIT(&absences);
+		return;
+	}
+	for (size_t i = 0; i < after->n_plex; i++) {
+		plex_follow(before, after, after->plex[i]);
+	}
+}
+
+/* ---- copies ---- */
+
+static void attach_check(const struct volconf *conf, const struct volconf_plex *plex,
+			 uint64_t region)
+{
+	const struct absence *absence = absence_of(plex->rid);
+
+	if (absence != NULL && writes_of(conf->rid)->last_us[region] < absence->since_us &&
+	    !exempts(COPY_AFTER_FAULT, absence_had_fault(absence)) &&
+	    !exempts(COPY_AFTER_CHANGE, absence->was_changed) &&
+	    !exempts(COPY_WITHOUT_LOG, absence->lacks_log)) {
+		world_fail("RESYNC a returning mirror gets what it has: region %u of plex %s was "
+			   "not written while its host was away",
+			   (unsigned int)region, plex->name);
+	}
+}
+
+static bool volume_was_in_sync(const Vx__Vol *vol, const struct volconf *conf)
+{
+	return vol != NULL && vol->state == VX__VOL_STATE__VOL_ACTIVE && !vol->sync_paused &&
+	       vol->verify == 0 && vol->blank == 0 && vol->len * VX_SECTOR == conf->length;
+}
+
+/* A write that has failed for want of its mirrors leaves its region to be recovered. */
+static void recovery_check(const struct volconf *conf, uint64_t region)
+{
+	uint64_t began_us = 0;
+	const Vx__Config *before = restarts_undisturbed(&began_us);
+
+	if (before != NULL && volume_was_in_sync(config_vol_rid(before, conf->rid), conf) &&
+	    writes_of(conf->rid)->last_us[region] < began_us) {
+		world_fail("RESYNC an orderly stop is followed by the recovery of region %u of %s",
+			   (unsigned int)region, conf->name);
+	}
+}
+
+static void extent_check(const struct volconf *conf, const struct copy_extent *extent)
+{
+	for (uint64_t region = extent->offset / REGION_BYTES; region * REGION_BYTES < extent->end;
+	     region++) {
+		for (uint32_t i = 0; i < conf->written; i++) {
+			if ((extent->targets & 1u << i) != 0 && i < conf->plexes) {
+				recovery_check(conf, region);
+			} else if ((extent->targets & 1u << i) != 0) {
+				attach_check(conf, &conf->plex[i], region);
+			}
+		}
+	}
+}
+
+WRAP(void, copy_run, struct lane_call *call)
+{
+	const struct copy_job *job = (const struct copy_job *)call;
+	const struct volconf *conf = call->vio->conf;
+
+	for (uint32_t i = 0; job->differs == NULL && i < job->extents; i++) {
+		if (!job->extent[i].is_hole && model_has_group(conf->dgid)) {
+			extent_check(conf, &job->extent[i]);
+		}
+	}
+	__real_copy_run(call);
+}
