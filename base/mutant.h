@@ -304,6 +304,14 @@
 	X(V191_REATTACH, "a flush reports lost writes even after the node's own plex is attached again") \
 	X(V191_FLUSH, "a flush fails if the only host with a write that was not flushed has restarted") \
 	X(V192_LOGS, "the logs of a volume lie on the hosts of its mirrors") \
+	X(V192_IMPLIED, "a volume without a tag has its mirrors on different hosts") \
+	X(V192_STAY, "a plex that grows or moves stays on its host") \
+	X(V192_RELOCATE, "hot relocation puts no mirror on the host of another") \
+	X(V192_MIRROR_LOGS, "a volume that gets a mirror gets a log on each host") \
+	X(V195_WARNING, "a command warns if it leaves all mirrors on one host") \
+	X(V195_STATUS, "a volume with all mirrors on one host is not fully redundant") \
+	X(V196_AWAY, "a host that is away gets its mirror later") \
+	X(V196_PRESENT, "the hosts that are present get the mirrors first") \
 	X(V193_HOLD, "the log keeps a write for longer than the loss of a node goes unnoticed") \
 	X(V193_WATCH, "the other nodes watch the heartbeats of the master's disks") \
 	X(D39_NEWER, "a disk that went on without the others is not used") \

@@ -8,6 +8,7 @@
 #include "vxconfigd/api/verb.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/failure_domain.h"
 #include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 
@@ -113,6 +114,13 @@ static void name_plexes(const struct naming *naming, const Vx__Vol *vol)
 	}
 }
 
+/* V196: returns true for a new mirror whose first copy cannot begin before its host is back. */
+static bool plex_is_deferred(const struct naming *naming, const Vx__Plex *plex)
+{
+	return plex->rid >= naming->before->next_rid && !plex->is_log && plex_is_detached(plex) &&
+	       plex->attach == 0;
+}
+
 static void name_attaches(const struct naming *naming)
 {
 	uint64_t first_rid = naming->before->next_rid;
@@ -122,6 +130,7 @@ static void name_attaches(const struct naming *naming)
 		bool begun = plex->attach >= first_rid &&
 			     (naming->awaits != AWAITS_MIRRORS || plex->rid >= first_rid);
 
+		target->has_plex |= plex_is_deferred(naming, plex);
 		/* Moves and vxplex cp belong to other commands, and their plexes do not stay. */
 		if (target->is_named && !plex->is_log && plex->moves_for == 0 && !plex->leaves &&
 		    (begun || (naming->awaits == AWAITS_RECOVERY && plex_is_attaching(plex)))) {
@@ -179,6 +188,20 @@ static void name_moves(const struct naming *naming)
 	}
 }
 
+/* V143, V196: counts the plexes of a new volume that wait for their site or their host. */
+static uint32_t volume_deferred_plexes(const Vx__Config *config, const Vx__Vol *vol)
+{
+	uint32_t count = 0;
+
+	for_each_part (part, config, vol) {
+		for_each_plex_of (plex, config, part) {
+			count += !plex->is_log && plex_is_detached(plex) &&
+				 (vol->allsites || plex_away_disk(config, plex) != NULL);
+		}
+	}
+	return count;
+}
+
 static void name_volume(const struct naming *naming)
 {
 	bool grows = naming->awaits == AWAITS_GROWTH;
@@ -193,8 +216,7 @@ static void name_volume(const struct naming *naming)
 		operation_add(naming->reply,
 			      vol->zeroing != 0 ? OPERATION(ZEROING) : OPERATION(FIRST_SYNC), vol,
 			      0)
-			->detached =
-			vol->allsites ? volume_detached_plexes(naming->after, vol) : 0; /* V143 */
+			->detached = volume_deferred_plexes(naming->after, vol);
 	}
 }
 

@@ -21,6 +21,7 @@
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
+#include "vxconfigd/plan/volume/plan_defer.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_relayout.h"
@@ -280,8 +281,8 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 	error = error == 0 && config != NULL ? plan_links_finish(&work) : error;
 	if (error == 0 && config != NULL) {
 		plan_maps_finish(&work);
-		plan_sites_defer(&work);
 		plan_layers_warn(&work);
+		error = plan_defer_missing(&work);
 	}
 	error = error == 0 ? plan_finish(&work) : error;
 	if (work.after != NULL) {

@@ -363,6 +363,9 @@ static int guard_change(struct plan_work *work, const Vx__Config *before, unsign
 	if (error == 0 && work->plan != NULL) {
 		error = plan_links_guard(work, before, guard_allows(&guard, PURPOSE_LOST_LINKS));
 	}
+	if (error == 0 && work->plan != NULL) {
+		plan_warn_common_domains(work, before);
+	}
 	if (error == 0 && work->plan != NULL && !LIFE_MUTANT(V94_WARNING)) {
 		flag_placed_volumes(&guard, placed);
 		for (size_t i = 0; i < after->n_vol; i++) {

@@ -431,6 +431,24 @@ static void remedy_recover(struct judge *judge, const struct json_object *volume
 	}
 }
 
+/* V195. A new mirror goes to another domain, and the removal then takes one that shares its own. */
+static void judge_placement(struct judge *judge, const struct json_object *volume)
+{
+	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
+
+	if (fact_is(volume, "common_domain", "") || !fact_is(volume, "parent", "") ||
+	    !fact_is(volume, "state", "started")) {
+		return;
+	}
+	problem(judge, WARNING, "volume.colocated", volume,
+		"All mirrors of volume %s/%s depend on %s.", group, name,
+		fact_text(volume, "common_domain"));
+	remedy(judge,
+	       "With free space elsewhere: vxassist -g %s mirror %s && vxassist -g %s remove mirror "
+	       "%s",
+	       group, name, group, name);
+}
+
 /* The problems of subvolumes are reported for their layered volume. */
 static void judge_volume(struct judge *judge, const struct json_object *volume)
 {
@@ -608,6 +626,7 @@ void status_add_problems(struct json_object *model)
 		{ "volumes", judge_unreadable }, { "tasks", judge_task },
 		{ "snapshots", judge_snapshot }, { "restores", judge_restore },
 		{ "caches", judge_cache },	 { "sites", judge_site },
+		{ "volumes", judge_placement },
 	};
 	struct judge judge = {
 		.model = model,

@@ -14,6 +14,7 @@
 #include "vxconfigd/cmd/status/status_model.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/failure_domain.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/metadata/volume/undecided.h"
 
@@ -403,6 +404,20 @@ static void add_availability(const struct storage *storage)
 	free(list);
 }
 
+/* V195 */
+static void add_common_domains(const struct storage *storage)
+{
+	struct common_domain *list = common_domains(storage->config, COMMON_TO_PRESENT_MIRRORS);
+
+	for (size_t i = 0; i < storage->config->n_vol; i++) {
+		if (list[i].tag != NULL) {
+			fact_set_text(storage->volume[i], "common_domain", "%s %s", list[i].tag,
+				      list[i].value);
+		}
+	}
+	free(list);
+}
+
 static void count_down(struct json_object *volume, const char *key)
 {
 	int64_t count = fact_number(volume, key);
@@ -485,6 +500,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 		add_subdisk(&storage, sd);
 	}
 	add_availability(&storage);
+	add_common_domains(&storage);
 	discount_undetached(&storage);
 	add_local_state(&storage, io);
 	for (size_t i = 0; i < config->n_dm; i++) {

@@ -3,9 +3,12 @@
 #include "vxconfigd/metadata/volume/redundancy.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "base/limits.h"
+#include "base/mutant.h"
 #include "base/proto.h"
+#include "base/text.h"
 #include "vxconfigd/metadata/record/record.h"
 
 /* Snapshot mirrors, temporary plexes and mirrors that are being added do not count. */
@@ -27,6 +30,20 @@ static enum redundancy_state state_of(const struct plex_counts *sum)
 		return REDUNDANCY_DEGRADED;
 	}
 	return sum->mirrors_attaching > 0 ? REDUNDANCY_REBUILDING : REDUNDANCY_FULL;
+}
+
+/* V195: mirrors that one host or site takes with it are no better than one. */
+static void add_common_domains(const Vx__Config *config, struct redundancy *list)
+{
+	struct common_domain *common = common_domains(config, COMMON_TO_PRESENT_MIRRORS);
+
+	for (size_t i = 0; i < config->n_vol && !LIFE_MUTANT(V195_STATUS); i++) {
+		list[i].common = common[i];
+		if (common[i].tag != NULL && list[i].state == REDUNDANCY_FULL) {
+			list[i].state = REDUNDANCY_UNMIRRORED;
+		}
+	}
+	free(common);
 }
 
 struct redundancy *redundancy_of_volumes(const Vx__Config *config)
@@ -53,6 +70,7 @@ struct redundancy *redundancy_of_volumes(const Vx__Config *config)
 			list[upper] = list[i];
 		}
 	}
+	add_common_domains(config, list);
 	return list;
 }
 
@@ -75,5 +93,9 @@ void redundancy_describe(const struct redundancy *redundancy, char *out_text)
 	if (redundancy->plexes.logs > 0) {
 		snprintf(out_text + used, VX_REASON_MAX - (size_t)used, ", %u of %u logs attached",
 			 redundancy->plexes.logs_attached, redundancy->plexes.logs);
+	}
+	if (redundancy->common.tag != NULL) {
+		text_append(out_text, VX_REASON_MAX, ", all mirrors depend on %s %s",
+			    redundancy->common.tag, redundancy->common.value);
 	}
 }

@@ -3,12 +3,12 @@
 #ifndef VX_VXCONFIGD_METADATA_VOLUME_REDUNDANCY_H
 #define VX_VXCONFIGD_METADATA_VOLUME_REDUNDANCY_H
 
-#include "base/model/volume.h"
+#include "vxconfigd/metadata/volume/failure_domain.h"
 
 /* X(name, word), from the best to the worst. */
 #define REDUNDANCY_STATES(X) \
 	X(FULL, "full") \
-	X(UNMIRRORED, "unmirrored") /* it has one mirror by design */ \
+	X(UNMIRRORED, "unmirrored") /* it has one mirror, or all in one failure domain */ \
 	X(REBUILDING, "rebuilding") /* all that it lacks is being attached */ \
 	X(DEGRADED, "degraded")
 
@@ -22,6 +22,7 @@ enum redundancy_state {
 struct redundancy {
 	enum redundancy_state state;
 	struct plex_counts plexes; /* only the lasting mirrors and logs */
+	struct common_domain common; /* V195 */
 };
 
 /* Returns one entry for each volume, in the order of config->vol. The caller frees the list. */

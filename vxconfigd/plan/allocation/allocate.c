@@ -142,13 +142,18 @@ static bool place_data_strict(struct pool *pool, const struct allocate_want *wan
 	return true;
 }
 
-/* V192: returns true for an exported disk whose host has a mirror of the volume, but no log yet. */
-static bool pool_host_lacks_log(const struct pool *pool, const struct pool_disk *disk)
+/* V192: returns true for a disk whose host, or implied domain, has a mirror of the volume but no log yet. */
+static bool pool_domain_lacks_log(const struct pool *pool, const struct allocate_want *want,
+				  const struct pool_disk *disk)
 {
+	const struct domain_rule rule = want->domain.is_implied ? want->domain : (struct domain_rule){ TAG_HOST, false };
 	bool has_data = false, has_log = false;
 
-	for (size_t i = 0; disk->dm->host[0] != '\0' && i < pool->disk_count; i++) {
-		if (strcmp(pool->disk[i].dm->host, disk->dm->host) == 0) {
+	if (!rule.is_implied && disk->dm->host[0] == '\0') {
+		return false;
+	}
+	for (size_t i = 0; i < pool->disk_count; i++) {
+		if (domain_has_both(rule, pool->disk[i].dm, disk->dm)) {
 			has_data |= pool->disk[i].has_data;
 			has_log |= pool->disk[i].has_log;
 		}
@@ -156,23 +161,24 @@ static bool pool_host_lacks_log(const struct pool *pool, const struct pool_disk 
 	return has_data && !has_log && !LIFE_MUTANT(V192_LOGS);
 }
 
-/* A disk for one more log: without data of the volume if possible, then the one with most free. */
-static struct pool_disk *pool_log_disk(struct pool *pool, uint64_t len)
+/* A disk for one more log: beside a mirror that has none, present, without data of the volume, and with most free. */
+static struct pool_disk *pool_log_disk(struct pool *pool, const struct allocate_want *want, uint64_t len)
 {
 	struct pool_disk *best = NULL;
+	int best_rank = -1;
 
 	for (size_t i = 0; i < pool->disk_count; i++) {
 		struct pool_disk *disk = &pool->disk[i];
 		const struct allocate_extent *extent = disk_best_extent(disk, len);
-		bool better = best == NULL ||
-			      (disk->has_data != best->has_data ? best->has_data
-								: disk->free > best->free);
 
-		if (best != NULL && pool_host_lacks_log(pool, disk) != pool_host_lacks_log(pool, best)) {
-			better = pool_host_lacks_log(pool, disk);
+		if (disk->has_log || disk->no_log || extent == NULL || extent->len < len) {
+			continue;
 		}
-		if (!disk->has_log && !disk->no_log && extent != NULL && extent->len >= len && better) {
+		const int rank = 4 * pool_domain_lacks_log(pool, want, disk) + 2 * !disk->is_away + !disk->has_data;
+
+		if (best == NULL || rank > best_rank || (rank == best_rank && disk->free > best->free)) {
 			best = disk;
+			best_rank = rank;
 		}
 	}
 	return best;
@@ -184,14 +190,14 @@ static bool place_logs(struct pool *pool, const struct allocate_want *want,
 	uint64_t len = allocate_align_up(want->log_len) * (want->log_each_column ? want->columns : 1);
 
 	for (size_t i = 0; i < want->log_max; i++) {
-		struct pool_disk *disk = pool_log_disk(pool, len);
+		struct pool_disk *disk = pool_log_disk(pool, want, len);
 
 		if (disk == NULL) {
 			return i >= want->log_min;
 		}
 		disk->has_log = true;
 		for (size_t d = 0; want_is_across(want) && d < pool->disk_count; d++) {
-			pool->disk[d].has_log |= disk_tag_is_shared(pool->disk[d].dm, disk->dm, want->across);
+			pool->disk[d].has_log |= domain_has_both(want->domain, pool->disk[d].dm, disk->dm);
 		}
 		plex_take(allocation_add(allocation, true, 1), 0, disk, len);
 	}
@@ -240,75 +246,143 @@ static struct allocation *place_somehow(const Vx__Config *config, const struct a
 	return place(config, want, place_data_even) ?: place(config, want, place_data_tight);
 }
 
-/* ---- mirrors on different values of a tag (V80) ---- */
+/* ---- mirrors in different failure domains (V80, V192) ---- */
 
-/* The disks that share a value of the tag, such as those of one enclosure. */
-struct domain {
-	const Vx__Dm *first;
-	uint64_t free;
-	bool used;
+/* How far the new plexes may spread. An allocation tries these in their order. */
+enum spread {
+	SPREAD_ONE_DOMAIN, /* each within one free domain that is present */
+	SPREAD_FREE_DOMAINS,
+	SPREAD_USED_DOMAINS, /* This and the next break the rule. */
+	SPREAD_ANY_DISKS,
 };
+
+/* The disks that share a value of the tag, such as those of one enclosure. Those that are away count separately. */
+struct domain {
+	const struct pool_disk *first;
+	uint64_t free;
+	unsigned int mirrors; /* that lie there, and that a new one should avoid */
+};
+
+/* One attempt to place the data plexes. */
+struct placing {
+	const Vx__Config *config;
+	const struct allocate_want *want;
+	enum spread spread;
+	struct pool *pool;
+	struct domain domain[VX_DISKS_MAX];
+	size_t count; /* The domains that are present come first, and then those with most free space. */
+	size_t present_count;
+};
+
+static bool domain_is_away(const struct domain *domain)
+{
+	return domain->first->is_away;
+}
+
+static bool domain_has_disk(const struct placing *placing, const struct domain *domain, const struct pool_disk *disk)
+{
+	return domain_is_away(domain) == disk->is_away && domain_has_both(placing->want->domain, domain->first->dm, disk->dm);
+}
 
 static int compare_domain(const void *a, const void *b)
 {
 	const struct domain *left = a, *right = b;
 
+	if (domain_is_away(left) != domain_is_away(right)) {
+		return domain_is_away(left) ? 1 : -1;
+	}
 	if (left->free != right->free) {
 		return left->free > right->free ? -1 : 1;
 	}
-	return left->first->rid < right->first->rid ? -1 : 1;
+	return left->first->dm->rid < right->first->dm->rid ? -1 : 1;
 }
 
-/* Returns how many domains the new plexes may use, the one with the most free space first. */
-static size_t domains_find(const Vx__Config *config, const struct allocate_want *want,
-			   const struct pool *pool, struct domain *domain)
+/* Lists the domains that the new plexes may use. */
+static void domains_find(struct placing *placing)
 {
+	const struct mirror_rule rule = want_rule(placing->want, false);
+	struct domain *domain = placing->domain;
 	enum mirror_bar bar[VX_DISKS_MAX];
-	size_t count = 0;
 
-	want_bars(config, want, false, bar);
-	for (size_t i = 0; i < pool->disk_count; i++) {
-		const struct pool_disk *disk = &pool->disk[i];
+	mirror_rule_bars(placing->config, &rule, bar);
+	for (size_t i = 0; i < placing->pool->disk_count; i++) {
+		const struct pool_disk *disk = &placing->pool->disk[i];
+		const bool is_shared = bar[disk->index] == MIRROR_SAME_TAG && placing->spread == SPREAD_USED_DOMAINS;
 		size_t at = 0;
 
-		if (bar[disk->index] != MIRROR_FREE || disk->only_log) {
+		if ((bar[disk->index] != MIRROR_FREE && !is_shared) || disk->only_log) {
 			continue;
 		}
-		while (at < count && !disk_tag_is_shared(domain[at].first, disk->dm, want->across)) {
+		while (at < placing->count && !domain_has_disk(placing, &domain[at], disk)) {
 			at++;
 		}
-		if (at == count) {
-			domain[count++] = (struct domain){ .first = disk->dm };
+		if (at == placing->count) {
+			domain[placing->count++] = (struct domain){
+				.first = disk, .mirrors = is_shared ? mirror_rule_rivals(placing->config, &rule, disk->dm) : 0
+			};
+			placing->present_count += !disk->is_away;
 		}
 		domain[at].free += disk->free;
 	}
-	qsort(domain, count, sizeof(*domain), compare_domain);
-	return count;
+	qsort(domain, placing->count, sizeof(*domain), compare_domain);
 }
 
-/* Places one data plex in those of these domains that are not used. NULL: there is no room. */
-static struct allocation *place_in_domains(const Vx__Config *config, const struct allocate_want *want,
-					   const struct pool *pool, const struct domain *domain, size_t count)
+/* Places one data plex in those of these domains that have so many mirrors. NULL: there is no room. */
+static struct allocation *place_in_domains(const struct placing *placing, const struct domain *domain, size_t count,
+					   unsigned int mirrors)
 {
+	const struct pool *pool = placing->pool;
 	uint64_t disk[VX_DISKS_MAX], free_len = 0;
-	struct allocate_want one = *want;
+	struct allocate_want one = *placing->want;
 
 	one.data_plexes = 1;
 	one.log_min = one.log_max = one.disk_count = one.log_disk_count = 0;
 	one.disk = disk;
 	for (size_t i = 0; i < count; i++) {
-		for (size_t d = 0; !domain[i].used && d < pool->disk_count; d++) {
-			if (!pool->disk[d].only_log &&
-			    disk_tag_is_shared(domain[i].first, pool->disk[d].dm, want->across)) {
+		for (size_t d = 0; domain[i].mirrors == mirrors && d < pool->disk_count; d++) {
+			if (!pool->disk[d].only_log && !pool->disk[d].has_data &&
+			    domain_has_disk(placing, &domain[i], &pool->disk[d])) {
 				disk[one.disk_count++] = pool->disk[d].dm->rid;
 				free_len += pool->disk[d].free;
 			}
 		}
 	}
-	if (free_len < want->data_len) {
+	if (free_len < one.data_len) {
 		return NULL;
 	}
-	return place_somehow(config, &one);
+	return place_somehow(placing->config, &one);
+}
+
+/* The same within a single domain, from the one at index first to the one before end. */
+static struct allocation *place_in_one_domain(const struct placing *placing, size_t first, size_t end,
+					      unsigned int mirrors)
+{
+	struct allocation *one = NULL;
+
+	for (size_t i = first; i < end && one == NULL; i++) {
+		one = place_in_domains(placing, &placing->domain[i], 1, mirrors);
+	}
+	return one;
+}
+
+/* Finds the place of one data plex: in one domain if any holds it, and else in as few as possible. */
+static struct allocation *place_plex(const struct placing *placing, bool may_be_away)
+{
+	const size_t present = placing->present_count, end = may_be_away ? placing->count : present;
+	struct allocation *one = LIFE_MUTANT(V196_PRESENT) ? place_in_one_domain(placing, present, end, 0) : NULL;
+
+	one = one ?: place_in_one_domain(placing, 0, present, 0);
+	if (placing->spread == SPREAD_ONE_DOMAIN) {
+		return one;
+	}
+	for (size_t i = 2; i <= present && one == NULL && strcmp(placing->want->domain.tag, TAG_SITE) != 0; i++) { /* V150 */
+		one = place_in_domains(placing, placing->domain, i, 0);
+	}
+	one = one ?: place_in_one_domain(placing, present, end, 0);
+	for (unsigned int mirrors = 1; placing->spread == SPREAD_USED_DOMAINS && mirrors < VX_PLEXES_MAX; mirrors++) {
+		one = one ?: place_in_one_domain(placing, 0, end, mirrors);
+	}
+	return one;
 }
 
 /* Takes an extent out of the pool; it begins where a free one does. Returns its disk. */
@@ -330,19 +404,13 @@ static const Vx__Dm *pool_take(struct pool *pool, const struct allocate_extent *
 	return disk->dm;
 }
 
-/* Adds a data plex in one domain if any holds it, and else in as few as possible. */
-static bool place_plex_across(const Vx__Config *config, const struct allocate_want *want, struct pool *pool,
-			      struct domain *domain, size_t count, struct allocation *allocation)
+/* V196: the first plex of a new volume is never one that has to wait for its host. */
+static bool placing_add_plex(struct placing *placing, struct allocation *allocation)
 {
-	struct allocation *one = NULL;
+	struct allocation *one = place_plex(placing, placing->want->vol_rid != 0 || allocation->plex_count > 0);
+	bool is_used[VX_DISKS_MAX] = { false };
 	struct allocate_plex *plex;
 
-	for (size_t i = 0; i < count && one == NULL; i++) {
-		one = place_in_domains(config, want, pool, &domain[i], 1);
-	}
-	for (size_t i = 2; i <= count && one == NULL && strcmp(want->across, TAG_SITE) != 0; i++) { /* V150 */
-		one = place_in_domains(config, want, pool, domain, i);
-	}
 	if (one == NULL) {
 		return false;
 	}
@@ -351,31 +419,35 @@ static bool place_plex_across(const Vx__Config *config, const struct allocate_wa
 	free(one);
 	for (size_t c = 0; c < plex->column_count; c++) {
 		for (size_t e = 0; e < plex->column[c].extent_count; e++) {
-			const Vx__Dm *dm = pool_take(pool, &plex->column[c].extent[e]);
+			const Vx__Dm *dm = pool_take(placing->pool, &plex->column[c].extent[e]);
 
-			for (size_t i = 0; i < count; i++) {
-				domain[i].used |= disk_tag_is_shared(domain[i].first, dm, want->across);
+			for (size_t i = 0; i < placing->count; i++) {
+				is_used[i] |= domain_has_both(placing->want->domain, placing->domain[i].first->dm, dm);
 			}
 		}
+	}
+	for (size_t i = 0; i < placing->count; i++) {
+		placing->domain[i].mirrors += is_used[i];
 	}
 	return true;
 }
 
-static int allocate_across(const Vx__Config *config, const struct allocate_want *want,
+static int allocate_across(const Vx__Config *config, const struct allocate_want *want, enum spread spread,
 			   struct allocation **out_allocation, char *out_reason)
 {
 	struct pool *pool = disk_pool_create(config, want);
+	struct placing placing = { .config = config, .want = want, .spread = spread, .pool = pool };
 	struct allocation *allocation = record_alloc(1, sizeof(*allocation));
-	struct domain domain[VX_DISKS_MAX];
 	enum mirror_bar bar[VX_DISKS_MAX];
-	size_t count = domains_find(config, want, pool, domain);
 	bool placed = true;
 
+	domains_find(&placing);
 	for (size_t i = 0; i < want->data_plexes && placed; i++) {
-		placed = place_plex_across(config, want, pool, domain, count, allocation);
+		placed = placing_add_plex(&placing, allocation);
 	}
 	want_bars(config, want, placed, bar);
-	for (size_t i = 0; i < pool->disk_count; i++) {
+	/* An implied rule only guides the logs: see pool_log_disk(). */
+	for (size_t i = 0; want_is_across(want) && i < pool->disk_count; i++) {
 		pool->disk[i].has_log |= bar[pool->disk[i].index] != MIRROR_FREE;
 	}
 	placed = placed && place_logs(pool, want, allocation);
@@ -389,7 +461,7 @@ static int allocate_across(const Vx__Config *config, const struct allocate_want 
 	return 0;
 }
 
-static int allocate_once(const Vx__Config *config, const struct allocate_want *want,
+static int allocate_once(const Vx__Config *config, const struct allocate_want *want, enum spread spread,
 			 struct allocation **out_allocation, char *out_reason)
 {
 	struct allocation *allocation;
@@ -398,8 +470,8 @@ static int allocate_once(const Vx__Config *config, const struct allocate_want *w
 	assert(want->data_plexes + want->log_max <= VX_PLEXES_MAX);
 	assert(want->columns == 1 || (want->columns > 1 && want->stripe_width > 0 &&
 				      want->stripe_width % ALLOCATE_ALIGN_SECTORS == 0));
-	if (want_is_across(want) && !want->ordered) {
-		return allocate_across(config, want, out_allocation, out_reason);
+	if (spread != SPREAD_ANY_DISKS) {
+		return allocate_across(config, want, spread, out_allocation, out_reason);
 	}
 	allocation = place_somehow(config, want);
 	if (allocation == NULL) {
@@ -410,16 +482,48 @@ static int allocate_once(const Vx__Config *config, const struct allocate_want *w
 	return 0;
 }
 
+/* Tries as many columns as possible, and for each number first the disks without relatives (V94). */
+static int allocate_spread(const Vx__Config *config, struct allocate_want want, enum spread spread,
+			   struct allocation **out_allocation, char *out_reason)
+{
+	const size_t columns_min = want.columns_min ?: want.columns;
+	int error = -VX_E_NOSPACE;
+
+	want.only_present |= spread == SPREAD_ANY_DISKS && !want.ordered;
+	for (; error != 0 && want.columns >= columns_min; want.columns--) {
+		want.apart = want.vol_rid != 0 && !want.ordered;
+		error = allocate_once(config, &want, spread, out_allocation, out_reason);
+		if (error != 0 && want.apart) {
+			want.apart = false;
+			error = allocate_once(config, &want, spread, out_allocation, out_reason);
+		}
+	}
+	return error;
+}
+
 int allocate_volume(const Vx__Config *config, const struct allocate_want *want,
 		    struct allocation **out_allocation, char *out_reason)
 {
-	struct allocate_want apart = *want;
+	struct allocate_want own = *want;
+	int error = -VX_E_NOSPACE;
 
-	apart.apart = true;
-	if (want->vol_rid != 0 && !want->ordered && allocate_once(config, &apart, out_allocation, out_reason) == 0) {
-		return 0;
+	own.domain = want->across != NULL && want->across[0] != '\0'
+			     ? (struct domain_rule){ want->across, false }
+			     : domain_rule_of(config, config_vol_rid(config, want->vol_rid));
+	own.domain.is_implied |= want->only_prefers || want->is_snapshot;
+	/* These plexes are of no use before they are filled. */
+	own.only_present = want->is_snapshot || want->replaced_rid != 0;
+	if (own.domain.tag[0] == '\0' || want->ordered) {
+		return allocate_spread(config, own, SPREAD_ANY_DISKS, out_allocation, out_reason);
 	}
-	return allocate_once(config, want, out_allocation, out_reason);
+
+	const enum spread first = own.domain.is_implied ? SPREAD_ONE_DOMAIN : SPREAD_FREE_DOMAINS;
+	const enum spread last = own.domain.is_implied && !want->keeps_rule ? SPREAD_ANY_DISKS : SPREAD_FREE_DOMAINS;
+
+	for (enum spread spread = first; error != 0 && spread <= last; spread++) {
+		error = allocate_spread(config, own, spread, out_allocation, out_reason);
+	}
+	return error;
 }
 
 void allocation_free(struct allocation *allocation)

@@ -6,7 +6,7 @@
  * Rules: data plexes of one volume share no disk (a lost disk costs one mirror), nor do the columns
  * of a stripe; log plexes share no disk with each other and avoid the disks of the data where they
  * can; the disk with the most free space comes first, then the older one; a hole that just fits is
- * taken before a large one.
+ * taken before a large one. The allocators apply the volume's failure domains themselves (V192).
  * All lengths and offsets are multiples of ALLOCATE_ALIGN_SECTORS.
  */
 #ifndef VX_VXCONFIGD_ALLOCATE_H
@@ -17,7 +17,7 @@
 #include <stdint.h>
 
 #include "base/limits.h"
-#include "vxha.pb-c.h"
+#include "vxconfigd/plan/allocation/mirror_rule.h"
 
 struct allocate_extent {
 	uint64_t dm_rid;
@@ -32,13 +32,17 @@ struct allocate_want {
 	uint64_t data_len; /* of each data plex; rounded up to the alignment, or to whole stripes */
 	size_t data_plexes; /* 0 to VX_PLEXES_MAX */
 	size_t columns; /* of each data plex: 1, or 2 and more for a stripe */
+	size_t columns_min; /* fewer columns will do, down to so many; 0: they will not */
 	uint64_t stripe_width; /* of a stripe: of one unit, a multiple of the alignment */
 	uint64_t log_len; /* of each log plex, in one piece */
 	bool log_each_column; /* ... so many times that, aligned, as there are columns */
 	size_t log_min, log_max; /* at least and at most so many */
 	uint64_t vol_rid; /* they come beside the plexes of this volume; 0: none */
 	uint64_t replaced_rid; /* ... in place of this one, whose disks and site they may have (V161); 0: none */
-	const char *across; /* no two data plexes, and no two logs, share a value of this tag (V80); or NULL, "" */
+	const char *across; /* the tag that a new volume is to get (V80); or NULL, "" */
+	bool only_prefers; /* ... but it counts as an implied rule */
+	bool keeps_rule; /* The allocation fails rather than break an implied rule. */
+	bool is_snapshot; /* The plexes are snapshot mirrors, or their logs. */
 	const uint64_t *disk; /* only these disks (rids); count 0: all ordinary ones */
 	size_t disk_count;
 	const uint64_t *log_disk; /* the logs only on these disks; count 0: on those above */
@@ -46,7 +50,10 @@ struct allocate_want {
 	/* The disks are filled in their order: a column, the next column, the next plex. The caller checks `across`. */
 	bool ordered;
 	enum allocate_span span;
-	bool apart; /* allocate.c's own: no data on the disks of the volume's origin or snapshots (V94) */
+	/* The rest is allocate.c's own. */
+	bool apart; /* no data on the disks of the volume's origin or snapshots (V94) */
+	bool only_present; /* nothing on the disks of a host that is away (V196) */
+	struct domain_rule domain;
 };
 
 struct allocate_column {
@@ -79,11 +86,12 @@ struct allocate_more {
 	uint64_t len; /* a multiple of the alignment */
 	const uint64_t *disk; /* the new space only on these disks; count 0: all ordinary ones */
 	size_t disk_count;
+	enum mirror_leeway leeway; /* at most */
 };
 
 /*
  * Room for it: right behind its last subdisk, else on its disks, else on disks that no other column
- * and no other plex of the volume has data on. 0 and the extents (free() them), in order; or
+ * and no other plex of the volume has data on, in its own failure domain first. 0 and the extents (free() them), in order; or
  * -VX_E_NOSPACE with a text in out_reason.
  */
 int allocate_more(const Vx__Config *config, const struct allocate_more *want,

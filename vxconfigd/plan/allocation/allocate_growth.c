@@ -65,18 +65,27 @@ static uint64_t more_behind(struct pool *pool, const Vx__Sd *last, uint64_t len,
 	return 0;
 }
 
-static struct pool_disk *more_disk(struct pool *pool)
+static bool more_is_better(const struct pool_disk *disk, const struct pool_disk *best)
+{
+	if (disk->has_data != best->has_data) {
+		return disk->has_data;
+	}
+	if (disk->is_away != best->is_away) {
+		return best->is_away;
+	}
+	return disk->has_relative != best->has_relative ? best->has_relative
+							: disk->free > best->free;
+}
+
+static struct pool_disk *more_disk(struct pool *pool, const enum mirror_bar *bar)
 {
 	struct pool_disk *best = NULL;
 
 	for (size_t i = 0; i < pool->disk_count; i++) {
 		struct pool_disk *disk = &pool->disk[i];
-		bool better = best == NULL || (disk->has_data != best->has_data ? disk->has_data
-					       : disk->has_relative != best->has_relative
-						       ? best->has_relative
-						       : disk->free > best->free);
 
-		if (!disk->has_log && disk->free > 0 && better) {
+		if (!disk->has_log && bar[disk->index] == MIRROR_FREE && disk->free > 0 &&
+		    (best == NULL || more_is_better(disk, best))) {
 			best = disk;
 		}
 	}
@@ -86,12 +95,11 @@ static struct pool_disk *more_disk(struct pool *pool)
 int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 		  struct allocate_column *out_column, char *out_reason)
 {
-	const Vx__Vol *vol = plex_volume(config, want->plex);
-	const struct mirror_rule rule = { want->plex->vol_rid, want->plex->rid, false,
-					  vol != NULL ? vol->mirror_across : NULL };
+	struct mirror_rule rule = mirror_rule_of_plex(config, want->plex, LEEWAY_OWN_DOMAIN);
 	enum mirror_bar bar[VX_DISKS_MAX];
 	const struct allocate_want disks = {
-		.across = rule.tag,
+		.domain = rule.domain,
+		.only_present = !plex_is_detached(want->plex),
 		.data_len = want->len,
 		.data_plexes = 1,
 		.columns = 1,
@@ -105,16 +113,15 @@ int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 	uint64_t got = more_behind(pool, last, want->len, &column);
 	struct pool_disk *disk;
 
-	mirror_rule_bars(config, &rule, bar);
 	pool_note_relatives(pool, config, want->plex->vol_rid, false);
-	for (size_t i = 0; i < pool->disk_count; i++) {
-		pool->disk[i].has_log |= bar[pool->disk[i].index] != MIRROR_FREE;
-	}
-	while (got < want->len && plex.extent_count < VX_SUBDISKS_MAX &&
-	       (disk = more_disk(pool)) != NULL) {
-		disk->has_data = true;
-		got += plex_take(&plex, 0, disk, want->len - got);
-	}
+	do {
+		mirror_rule_bars(config, &rule, bar);
+		while (got < want->len && plex.extent_count < VX_SUBDISKS_MAX &&
+		       (disk = more_disk(pool, bar)) != NULL) {
+			disk->has_data = true;
+			got += plex_take(&plex, 0, disk, want->len - got);
+		}
+	} while (got < want->len && rule.leeway++ < want->leeway);
 	disk_pool_free(pool);
 	if (got < want->len) {
 		free(column.extent);

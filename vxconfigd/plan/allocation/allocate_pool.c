@@ -71,7 +71,7 @@ bool allocate_disk_is_ordinary(const Vx__Dm *dm)
 
 bool want_is_across(const struct allocate_want *want)
 {
-	return want->across != NULL && want->across[0] != '\0';
+	return want->domain.tag[0] != '\0' && !want->domain.is_implied;
 }
 
 static bool rids_have(const uint64_t *rid, size_t count, const Vx__Dm *dm)
@@ -120,10 +120,20 @@ void pool_note_relatives(struct pool *pool, const Vx__Config *config, uint64_t v
 	}
 }
 
+struct mirror_rule want_rule(const struct allocate_want *want, bool is_log)
+{
+	return (struct mirror_rule){ .vol_rid = want->vol_rid,
+				     .plex_rid = want->replaced_rid,
+				     .is_log = is_log,
+				     .is_snapshot = want->is_snapshot,
+				     .domain = want->domain,
+				     .leeway = LEEWAY_FREE_DOMAINS };
+}
+
 void want_bars(const Vx__Config *config, const struct allocate_want *want, bool is_log,
 	       enum mirror_bar *out_bar)
 {
-	const struct mirror_rule rule = { want->vol_rid, want->replaced_rid, is_log, want->across };
+	const struct mirror_rule rule = want_rule(want, is_log);
 
 	mirror_rule_bars(config, &rule, out_bar);
 }
@@ -143,6 +153,10 @@ struct pool *disk_pool_create(const Vx__Config *config, const struct allocate_wa
 		for (; next < count && pool->extent[next].dm_rid == disk.dm->rid; next++) {
 			disk.extent_count++;
 			disk.free += pool->extent[next].len;
+		}
+		disk.is_away = disk_is_away(config, disk.dm);
+		if (disk.is_away && want->only_present) {
+			continue;
 		}
 		disk.only_log = !want_allows(want, disk.dm);
 		disk.no_log = want->log_disk_count > 0 &&

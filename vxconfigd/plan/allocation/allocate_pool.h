@@ -16,6 +16,7 @@ struct pool_disk {
 	bool has_data, has_log; /* of the volume that is being placed */
 	bool only_log, no_log;	/* by logdisk= */
 	bool has_relative;	/* V94: data of the volume's origin or of a snapshot */
+	bool is_away;		/* V196 */
 };
 
 struct pool {
@@ -24,8 +25,11 @@ struct pool {
 	size_t disk_count;
 };
 
+/* Returns true if the failure domains of the wish are a rule that nothing may break. */
 bool want_is_across(const struct allocate_want *want);
 bool want_allows(const struct allocate_want *want, const Vx__Dm *dm);
+/* Returns the rule for a new plex of that kind. */
+struct mirror_rule want_rule(const struct allocate_want *want, bool is_log);
 /* Sets out_bar for the disks of the configuration, for a new plex of that kind. */
 void want_bars(const Vx__Config *config, const struct allocate_want *want, bool is_log,
 	       enum mirror_bar *out_bar);

@@ -26,6 +26,21 @@ static void tell_set_aside(const Vx__Config *config, const struct allocate_want 
 	}
 }
 
+/* V196: appends a hint if the wish allows a disk of a host that is away. */
+static void tell_away(const Vx__Config *config, const struct allocate_want *want, char *out_reason)
+{
+	size_t used = strlen(out_reason);
+
+	for_each_disk (dm, config) {
+		if (disk_is_away(config, dm) && want_allows(want, dm)) {
+			snprintf(out_reason + used, VX_REASON_MAX - used,
+				 "; host %s is away, so it can only take a further mirror or log",
+				 dm->host);
+			return;
+		}
+	}
+}
+
 void tell_shortage(const Vx__Config *config, const struct allocate_want *want, char *out_reason)
 {
 	struct pool *pool = disk_pool_create(config, want);
@@ -70,6 +85,7 @@ void tell_shortage(const Vx__Config *config, const struct allocate_want *want, c
 	}
 	disk_pool_free(pool);
 	tell_set_aside(config, want, out_reason);
+	tell_away(config, want, out_reason);
 }
 
 void tell_shortage_across(const Vx__Config *config, const struct allocate_want *want,
@@ -84,11 +100,11 @@ void tell_shortage_across(const Vx__Config *config, const struct allocate_want *
 				       want->data_plexes == 0 ? "log"
 				       : want->log_min > 1    ? "mirror, and each log,"
 							      : "mirror",
-				       want->across);
+				       want->domain.tag);
 
 	for (size_t i = 0; i < pool->disk_count && used < VX_REASON_MAX / 3; i++) {
 		const Vx__Dm *dm = pool->disk[i].dm;
-		const char *value = disk_tag_value(dm, want->across);
+		const char *value = disk_tag_value(dm, want->domain.tag);
 		uint64_t free_len = 0;
 		bool taken = true;
 
@@ -97,7 +113,7 @@ void tell_shortage_across(const Vx__Config *config, const struct allocate_want *
 			continue;
 		}
 		for (size_t k = i; k < pool->disk_count; k++) {
-			if (disk_tag_is_shared(dm, pool->disk[k].dm, want->across)) {
+			if (disk_tag_is_shared(dm, pool->disk[k].dm, want->domain.tag)) {
 				listed[k] = true;
 				free_len += pool->disk[k].free;
 				taken = taken && bar[pool->disk[k].index] != MIRROR_FREE;
@@ -105,7 +121,7 @@ void tell_shortage_across(const Vx__Config *config, const struct allocate_want *
 		}
 		used += (size_t)snprintf(out_reason + used, VX_REASON_MAX - used,
 					 "%s %s=%s %" PRIu64 "%s", values++ > 0 ? "," : "",
-					 want->across, value, free_len,
+					 want->domain.tag, value, free_len,
 					 taken ? " (used by the volume)" : "");
 	}
 	if (values == 0) {
@@ -114,8 +130,9 @@ void tell_shortage_across(const Vx__Config *config, const struct allocate_want *
 	if (untagged != NULL) {
 		snprintf(out_reason + used, VX_REASON_MAX - used,
 			 "; disk %s lacks the tag (vxdisk -g %s settag %s %s=VALUE)", untagged,
-			 config->dg->name, untagged, want->across);
+			 config->dg->name, untagged, want->domain.tag);
 	}
 	disk_pool_free(pool);
 	tell_set_aside(config, want, out_reason);
+	tell_away(config, want, out_reason);
 }

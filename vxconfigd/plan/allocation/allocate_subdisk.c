@@ -25,6 +25,7 @@ struct search {
 	const struct allocate_subdisk *want;
 	const Vx__Plex *plex;
 	const Vx__Vol *vol;
+	struct mirror_rule rule;
 	enum mirror_bar bar[VX_DISKS_MAX];
 	struct target target[VX_DISKS_MAX];
 	struct allocate_extent *extent;
@@ -62,12 +63,10 @@ static void search_note_subdisk(struct search *search, const Vx__Sd *sd)
 static void search_begin(struct search *search)
 {
 	const Vx__Config *config = search->config;
-	const struct mirror_rule rule = { search->vol->rid, search->plex->rid, search->plex->is_log,
-					  search->vol->mirror_across };
 	bool may_crowd = search->want->columns_may_share || search->plex->is_log;
 	const Vx__Vol *relative[VX_DISKS_MAX];
 
-	mirror_rule_bars(config, &rule, search->bar);
+	mirror_rule_bars(config, &search->rule, search->bar);
 	snapshot_relatives(config, search->plex->is_log ? NULL : search->vol, relative);
 	for_each_subdisk (sd, config) {
 		search_note_subdisk(search, sd);
@@ -123,7 +122,7 @@ static struct allocate_extent *search_best(struct search *search, uint64_t len)
 
 static void search_explain(const struct search *search, char *out_reason)
 {
-	const char *tag = search->vol->mirror_across;
+	const char *tag = search->rule.domain.tag;
 	size_t listed = 0;
 	size_t used = (size_t)snprintf(out_reason, VX_REASON_MAX,
 				       "it needs %" PRIu64 " sectors%s%s", search->want->sd->len,
@@ -163,8 +162,9 @@ size_t allocate_subdisk_pieces_max(const Vx__Config *config, const Vx__Sd *sd)
 	return others < VX_SUBDISKS_MAX ? VX_SUBDISKS_MAX - others : 1;
 }
 
-int allocate_subdisk(const Vx__Config *config, const struct allocate_subdisk *want,
-		     struct allocate_column *out_place, char *out_reason)
+static int subdisk_place(const Vx__Config *config, const struct allocate_subdisk *want,
+			 enum mirror_leeway leeway, struct allocate_column *out_place,
+			 char *out_reason)
 {
 	struct search search = { .config = config, .want = want };
 	size_t pieces_max = allocate_subdisk_pieces_max(config, want->sd);
@@ -173,6 +173,7 @@ int allocate_subdisk(const Vx__Config *config, const struct allocate_subdisk *wa
 
 	search.plex = subdisk_plex(config, want->sd);
 	search.vol = plex_volume(config, search.plex);
+	search.rule = mirror_rule_of_plex(config, search.plex, leeway);
 	search_begin(&search);
 	while (need > 0 && place.extent_count < pieces_max) {
 		struct allocate_extent *best = search_best(&search, need);
@@ -196,4 +197,16 @@ int allocate_subdisk(const Vx__Config *config, const struct allocate_subdisk *wa
 	}
 	*out_place = place;
 	return 0;
+}
+
+int allocate_subdisk(const Vx__Config *config, const struct allocate_subdisk *want,
+		     struct allocate_column *out_place, char *out_reason)
+{
+	int error = -VX_E_NOSPACE;
+
+	for (enum mirror_leeway leeway = LEEWAY_OWN_DOMAIN; error != 0 && leeway <= want->leeway;
+	     leeway++) {
+		error = subdisk_place(config, want, leeway, out_place, out_reason);
+	}
+	return error;
 }

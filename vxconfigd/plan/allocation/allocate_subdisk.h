@@ -9,11 +9,12 @@ struct allocate_subdisk {
 	const Vx__Sd *sd;	    /* its plex belongs to a volume */
 	bool allowed[VX_DISKS_MAX]; /* for each disk of the configuration, in its order */
 	bool columns_may_share;	    /* if need be, a disk may hold two columns of a stripe */
+	enum mirror_leeway leeway;  /* at most */
 };
 
 /*
- * Prefers one piece to several; a log always gets one. Returns 0 and the extents in order (free()
- * them), or -VX_E_NOSPACE with a text in out_reason (VX_REASON_MAX).
+ * Takes the least leeway that has room (V192). Prefers one piece to several; a log always gets one.
+ * Returns 0 and the extents in order (free() them), or -VX_E_NOSPACE with a text in out_reason (VX_REASON_MAX).
  */
 int allocate_subdisk(const Vx__Config *config, const struct allocate_subdisk *want,
 		     struct allocate_column *out_place, char *out_reason);

@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/failure_domain.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 
 struct member {
@@ -183,7 +184,7 @@ static bool mirror_is_possible(const struct search *search, size_t mirror, uint6
 	return true;
 }
 
-bool mirror_pairing_find(const Vx__Config *config, const Vx__Vol *vol,
+static bool pairing_find(const Vx__Config *config, const Vx__Vol *vol, const char *tag,
 			 struct mirror_pairing *out_pairing, char *out_reason)
 {
 	const Vx__Geometry geometry = volume_geometry(config, vol);
@@ -201,7 +202,7 @@ bool mirror_pairing_find(const Vx__Config *config, const Vx__Vol *vol,
 	bool is_found = members_collect(&search, vol);
 
 	if (is_found) {
-		families_find(&search, config_subvolume(config, vol, 0)->mirror_across);
+		families_find(&search, tag);
 		is_found = families_put(&search, false) && families_put(&search, true);
 	}
 	for (size_t i = 0; is_found && i < mirrors; i++) {
@@ -209,4 +210,17 @@ bool mirror_pairing_find(const Vx__Config *config, const Vx__Vol *vol,
 	}
 	free(search.member);
 	return is_found;
+}
+
+bool mirror_pairing_find(const Vx__Config *config, const Vx__Vol *vol,
+			 struct mirror_pairing *out_pairing, char *out_reason)
+{
+	const struct domain_rule rule = domain_rule_of(config, config_subvolume(config, vol, 0));
+	const bool is_found = pairing_find(config, vol, rule.tag, out_pairing, out_reason);
+
+	if (is_found || !rule.is_implied) {
+		return is_found;
+	}
+	free((void *)out_pairing->plex);
+	return pairing_find(config, vol, "", out_pairing, out_reason);
 }

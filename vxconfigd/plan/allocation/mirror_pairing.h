@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * V162: which plexes of the subvolumes of a layered volume can be the columns of one mirror, so
- * that no two mirrors share a disk, a site or a value of the volume's tag (V80). Pure.
+ * that no two mirrors share a disk or a failure domain (V80, V192). Pure.
  */
 #ifndef VX_VXCONFIGD_PLAN_MIRROR_PAIRING_H
 #define VX_VXCONFIGD_PLAN_MIRROR_PAIRING_H

@@ -157,6 +157,7 @@ static int layout_logs(struct plan_work *work, const struct layout_words *words,
 				     "a log serves mirrored volumes only (layout=mirror)");
 	}
 	layout->names_log = words->log;
+	layout->names_nolog = words->nolog;
 	layout->log_max = drl ? count : 0;
 	layout->log_min = !drl ? 0 : work->attrs.nlog.text != NULL ? count : 1;
 	if (layout->mirrors + layout->log_max > VX_PLEXES_MAX) {
@@ -353,7 +354,7 @@ int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *o
 		layout.log_max = layout.mirrors;
 	}
 	if (work->after->dg->fss && layout.log_max > 0 && work->attrs.nlog.text == NULL) {
-		layout.log_max = MAX(MIN(layout.mirrors, VX_PLEXES_MAX - layout.mirrors), layout.log_max);
+		layout.log_max = plan_layout_log_count(work->after, layout.mirrors);
 	}
 	error = error == 0 ? layout_texts(work, &layout) : error;
 	error = error == 0 ? plan_layout_disks(work, first_disk, &layout) : error;
@@ -384,6 +385,11 @@ int plan_layout_size(struct plan_work *work, const char *text, uint64_t *out_len
 	return 0;
 }
 
+unsigned int plan_layout_log_count(const Vx__Config *config, unsigned int mirrors)
+{
+	return MIN(config->dg->fss ? MAX(mirrors, LAYOUT_LOGS) : LAYOUT_LOGS, VX_PLEXES_MAX - mirrors);
+}
+
 uint64_t plan_layout_region(const struct layout *layout, uint64_t len)
 {
 	return layout->log_max > 0 ? drl_region_len(len) : 0;
@@ -397,6 +403,7 @@ int plan_layout_place(const Vx__Config *config, const struct layout *layout, uin
 		.data_len = len,
 		.data_plexes = layout->mirrors,
 		.columns = layout->columns != 0 ? layout->columns : LAYOUT_COLUMNS_MAX,
+		.columns_min = layout->columns != 0 ? 0 : LAYOUT_COLUMNS_MIN,
 		.stripe_width = layout->stripe_width,
 		.log_len = region_len != 0 ? drl_log_len(len, region_len) : 0,
 		.log_each_column = layout->layered,
@@ -405,6 +412,9 @@ int plan_layout_place(const Vx__Config *config, const struct layout *layout, uin
 		.vol_rid = layout->vol_rid,
 		.replaced_rid = layout->replaced_rid,
 		.across = layout->across,
+		.only_prefers = layout->only_prefers,
+		.keeps_rule = layout->keeps_rule,
+		.is_snapshot = layout->is_snapshot,
 		.disk = layout->disk,
 		.disk_count = layout->disk_count,
 		.log_disk = layout->log_disk,
@@ -412,13 +422,8 @@ int plan_layout_place(const Vx__Config *config, const struct layout *layout, uin
 		.ordered = layout->ordered,
 		.span = layout->span,
 	};
-	int error = allocate_volume(config, &want, out_allocation, out_reason);
 
-	while (error != 0 && layout->columns == 0 && want.columns > LAYOUT_COLUMNS_MIN) {
-		want.columns--;
-		error = allocate_volume(config, &want, out_allocation, out_reason);
-	}
-	return error;
+	return allocate_volume(config, &want, out_allocation, out_reason);
 }
 
 Vx__Sd *plan_layout_add_subdisk(struct plan_work *work, const Vx__Plex *plex, uint32_t column,
@@ -450,6 +455,7 @@ static void layout_add_column(struct plan_work *work, const Vx__Plex *plex, uint
 		plan_layout_add_subdisk(work, plex, column, plex_offset, extent);
 		plex_offset += extent->len;
 		plan_add_need_disk(work->plan, config_dm_rid(work->after, extent->dm_rid)->diskid);
+		work->uses_away_host |= disk_is_away(work->after, config_dm_rid(work->after, extent->dm_rid));
 	}
 }
 

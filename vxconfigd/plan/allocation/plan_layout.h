@@ -30,13 +30,15 @@ struct layout {
 	bool layered; /* each column is mirrored for itself (V53): a place for a log has those of all */
 	unsigned int log_min, log_max; /* log plexes */
 	bool names_log; /* layout= has the word log, whatever the number of mirrors */
+	bool names_nolog; /* ... or the word nolog */
 	enum layout_init init;
 	const char *usetype, *comment;
 	protobuf_c_boolean exclusive; /* V46 */
 	protobuf_c_boolean block; /* V47 */
 	uint64_t vol_rid; /* plexes for this volume, which has some; 0: for a new one */
 	uint64_t replaced_rid; /* the plex of that volume which the new one replaces; 0: none */
-	const char *across; /* the tag whose values its mirrors do not share (V80); "": none; NULL: not given */
+	const char *across; /* of a new volume: the tag whose values its mirrors do not share (V80); "": none; NULL: not given */
+	bool only_prefers, keeps_rule, is_snapshot; /* as in struct allocate_want */
 	uint64_t disk[VX_DISKS_MAX]; /* rids of the disks that may be used; count 0: all */
 	size_t disk_count;
 	uint64_t log_disk[VX_DISKS_MAX]; /* logdisk=; count 0: the logs may use the same disks */
@@ -54,6 +56,9 @@ int plan_layout_read(struct plan_work *work, size_t first_disk, struct layout *o
 
 /* A size in sectors, at least 1, rounded up to the alignment. 0 or a message. */
 int plan_layout_size(struct plan_work *work, const char *text, uint64_t *out_len);
+
+/* Returns how many logs a volume with so many mirrors gets by default: with local disks, one for each (V192). */
+unsigned int plan_layout_log_count(const Vx__Config *config, unsigned int mirrors);
 
 /* Dirty region size of a volume of len sectors with this layout; 0: no log. */
 uint64_t plan_layout_region(const struct layout *layout, uint64_t len);

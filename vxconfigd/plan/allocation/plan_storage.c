@@ -38,7 +38,7 @@ static const char *word_after(const char *word, const char *prefix)
 	return strncmp(word, prefix, strlen(prefix)) == 0 ? word + strlen(prefix) : NULL;
 }
 
-bool plan_disk_is_at_missing_site(const struct plan_work *work, const Vx__Dm *dm)
+static bool disk_is_at_missing_site(const struct plan_work *work, const Vx__Dm *dm)
 {
 	const size_t site = site_of_disk(work->after, dm);
 
@@ -54,7 +54,15 @@ bool plan_disk_is_at_missing_site(const struct plan_work *work, const Vx__Dm *dm
 	return !LIFE_MUTANT(V143_SITE);
 }
 
-/* A disk that the master cannot access would make the nodes refuse the whole change. */
+bool plan_disk_is_in_missing_domain(const struct plan_work *work, const Vx__Dm *dm)
+{
+	return disk_is_away(work->after, dm) || disk_is_at_missing_site(work, dm);
+}
+
+/*
+ * A disk that the master cannot access would make the nodes refuse the whole change, unless its
+ * plex is detached (V143). The allocators know which plexes may wait for a host (V196).
+ */
 static bool disk_is_candidate(struct plan_work *work, const Vx__Dm *dm)
 {
 	if (disk_is_at_third_place(work->after, dm)) {
@@ -64,7 +72,8 @@ static bool disk_is_candidate(struct plan_work *work, const Vx__Dm *dm)
 		return allocate_disk_is_ordinary(dm);
 	}
 	if (plan_disk_by_id(work, dm->diskid) == NULL) {
-		return work->spans_sites && plan_disk_is_at_missing_site(work, dm);
+		return disk_is_away(work->after, dm) ||
+		       (work->spans_sites && disk_is_at_missing_site(work, dm));
 	}
 	return plan_sector_fits(work, config_vol(work->after, work->request->operand[0]), dm);
 }

@@ -11,7 +11,7 @@
  * less the excluded ones. A count of 0 stands for all ordinary disks. Returns 0 or a message.
  */
 int plan_storage_read(struct plan_work *work, size_t first, uint64_t *out_rid, size_t *out_count);
-/* Returns true if the disk lies at a site of which the master can access no disk. */
-bool plan_disk_is_at_missing_site(const struct plan_work *work, const Vx__Dm *dm);
+/* Returns true if the disk's host is away, or if the master can access no disk of its site. */
+bool plan_disk_is_in_missing_domain(const struct plan_work *work, const Vx__Dm *dm);
 
 #endif

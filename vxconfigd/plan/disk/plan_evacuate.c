@@ -72,7 +72,9 @@ static int mover_place(struct mover *mover, const Vx__Sd *sd, struct allocate_co
 	struct plan_work *work = mover->work;
 	const Vx__Config *config = work->after;
 	const Vx__Vol *vol = subdisk_volume(config, sd);
-	struct allocate_subdisk want = { .sd = sd, .columns_may_share = work->flags.force };
+	struct allocate_subdisk want = { .sd = sd,
+					 .columns_may_share = work->flags.force,
+					 .leeway = LEEWAY_ANY_DOMAIN };
 	char reason[VX_REASON_MAX];
 
 	for (size_t i = 0; i < config->n_dm; i++) {

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "base/errors.h"
+#include "base/mutant.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
@@ -116,11 +117,12 @@ static const char *plex_obstacle(const struct relocation *relocation, const Vx__
 	return NULL;
 }
 
-static int subdisk_place(struct relocation *relocation, const Vx__Vol *vol, const Vx__Sd *sd,
-			 bool only_spares, struct allocate_column *out_place, char *out_reason)
+static int subdisk_try(struct relocation *relocation, const Vx__Sd *sd, enum mirror_leeway leeway,
+		       bool only_spares, struct allocate_column *out_place, char *out_reason)
 {
 	const Vx__Config *config = relocation->work.after;
-	struct allocate_subdisk want = { .sd = sd, .columns_may_share = true };
+	const Vx__Vol *vol = subdisk_volume(config, sd);
+	struct allocate_subdisk want = { .sd = sd, .columns_may_share = true, .leeway = leeway };
 
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const Vx__Dm *dm = config->dm[i];
@@ -132,18 +134,32 @@ static int subdisk_place(struct relocation *relocation, const Vx__Vol *vol, cons
 	return allocate_subdisk(config, &want, out_place, out_reason);
 }
 
+/* V192: nobody would read a warning, so the master never breaks an implied rule by itself. */
+static bool subdisk_place(struct relocation *relocation, const Vx__Sd *sd,
+			  struct allocate_column *out_place, char *out_reason)
+{
+	const enum mirror_leeway most =
+		LIFE_MUTANT(V192_RELOCATE) ? LEEWAY_ANY_DOMAIN : LEEWAY_FREE_DOMAINS;
+
+	for (enum mirror_leeway leeway = LEEWAY_OWN_DOMAIN; leeway <= most; leeway++) {
+		if (subdisk_try(relocation, sd, leeway, true, out_place, out_reason) == 0 ||
+		    subdisk_try(relocation, sd, leeway, false, out_place, out_reason) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* Adds the subdisks that replace sd. They remember its first place, also after several failures. */
 static int subdisk_rebuild(struct relocation *relocation, const Vx__Plex *plex, const Vx__Sd *sd,
 			   char *out_reason)
 {
 	Vx__Config *config = relocation->work.after;
-	const Vx__Vol *vol = plex_volume(config, plex);
 	bool again = sd->orig_disk[0] != '\0';
 	struct allocate_column place;
 	uint64_t done = 0;
 
-	if (subdisk_place(relocation, vol, sd, true, &place, out_reason) != 0 &&
-	    subdisk_place(relocation, vol, sd, false, &place, out_reason) != 0) {
+	if (!subdisk_place(relocation, sd, &place, out_reason)) {
 		return -VX_E_NOSPACE;
 	}
 	for (size_t i = 0; i < place.extent_count; i++) {

@@ -105,7 +105,9 @@ static int logs_place(struct plan_work *work, Vx__Vol *vol, const struct placeme
 		      unsigned int min, unsigned int max, char *out_reason)
 {
 	size_t room = volume_plex_room(work->after, vol);
-	struct layout layout = { .columns = 1, .vol_rid = vol->rid, .log_min = min };
+	struct layout layout = {
+		.columns = 1, .vol_rid = vol->rid, .log_min = min, .is_snapshot = true
+	};
 	struct allocation *allocation = NULL;
 	int error = placement_disks(work, placement, &layout);
 
@@ -207,21 +209,17 @@ int plan_snapshot_prepare(struct plan_work *work)
 
 /* ---- mirrors ---- */
 
-/* A snapshot mirror adds no lasting redundancy, so it need not lie in an enclosure of its own. */
+/* A snapshot mirror adds no lasting redundancy, so it needs no failure domain of its own. */
 static int mirrors_add(struct plan_work *work, Vx__Vol *vol, const struct placement *placement)
 {
 	const Vx__Request *original = work->request;
 	uint64_t first_rid = work->after->next_rid;
-	char *across = proto_string(vol->mirror_across);
 
-	proto_string_set(&vol->mirror_across, "");
 	work->request = &placement->request;
 
-	int error = plan_volume_mirror(work);
+	int error = plan_add_snapshot_mirrors(work, vol);
 
 	work->request = original;
-	proto_string_set(&vol->mirror_across, across);
-	free(across);
 	for_each_plex (plex, work->after) {
 		plex->snapshot |= plex->rid >= first_rid;
 	}

@@ -51,34 +51,69 @@ static void layout_take_disks_of(const struct plan_work *work, const Vx__Vol *vo
 	}
 }
 
+/* V192: returns the tag that a store with several mirrors records, or NULL. */
+static const char *owner_tag(const Vx__Config *config, const Vx__Vol *owner)
+{
+	const struct domain_rule rule = domain_rule_of(config, owner);
+
+	if (owner->allsites) {
+		return TAG_SITE;
+	}
+	return rule.is_implied || rule.tag[0] == '\0' ? NULL : rule.tag;
+}
+
+/* A map on the disks of its owner adds no risk, if its mirrors lie apart there. */
+static bool place_beside_owner(const struct plan_work *work, const struct store_want *want,
+			       struct layout layout, struct allocation **out_allocation)
+{
+	char reason[VX_REASON_MAX];
+
+	layout.keeps_rule = true;
+	layout.disk_count = 0;
+	layout_take_disks_of(work, want->owner, &layout);
+	return layout.disk_count > 0 &&
+	       plan_layout_place(work->after, &layout, want->len, out_allocation, reason) == 0;
+}
+
+/* ncachemirror= may ask for more mirrors than the owner's tag has values. It is then no rule. */
+static bool place_without_rule(const struct plan_work *work, const struct store_want *want,
+			       struct layout *layout, struct allocation **out_allocation,
+			       char *out_reason)
+{
+	struct layout loose = *layout;
+
+	if (want->mirrors == 0 || want->owner->allsites || layout->across == NULL) {
+		return false;
+	}
+	loose.only_prefers = true;
+	layout->across = NULL;
+	return plan_layout_place(work->after, &loose, want->len, out_allocation, out_reason) == 0;
+}
+
 static int store_place(struct plan_work *work, const struct store_want *want, struct layout *layout,
 		       struct allocation **out_allocation)
 {
+	const Vx__Config *config = work->after;
 	const Vx__Vol *owner = want->owner;
 	const bool spanned_sites = work->spans_sites;
 	char reason[VX_REASON_MAX] = "";
 
 	for (; layout->mirrors >= MAX(want->mirrors, 1); layout->mirrors--) {
-		layout->across = layout->mirrors == 1 ? NULL
-				 : owner->allsites    ? TAG_SITE
-				 : want->mirrors == 0 ? owner->mirror_across
-						      : NULL;
-		layout->allsites = owner->allsites && layout->mirrors == work->after->dg->n_site;
-		layout->log_max = want->is_cache && layout->mirrors > 1 ? LAYOUT_LOGS : 0;
-		layout->disk_count = 0;
-		if (!want->is_cache) { /* A map on the disks of its owner adds no risk. */
-			layout_take_disks_of(work, owner, layout);
-		}
-		if (layout->disk_count > 0 && plan_layout_place(work->after, layout, want->len,
-								out_allocation, reason) == 0) {
+		layout->across = layout->mirrors > 1 ? owner_tag(config, owner) : NULL;
+		layout->allsites = owner->allsites && layout->mirrors == config->dg->n_site;
+		layout->log_max = want->is_cache && layout->mirrors > 1
+					  ? plan_layout_log_count(config, layout->mirrors)
+					  : 0;
+		if (!want->is_cache && place_beside_owner(work, want, *layout, out_allocation)) {
 			return 0;
 		}
 		work->spans_sites = layout->allsites;
 		int error = plan_layout_named_disks(work, owner, want->disks, layout);
 
 		work->spans_sites |= spanned_sites;
-		if (error != 0 || plan_layout_place(work->after, layout, want->len, out_allocation,
-						    reason) == 0) {
+		if (error != 0 ||
+		    plan_layout_place(config, layout, want->len, out_allocation, reason) == 0 ||
+		    place_without_rule(work, want, layout, out_allocation, reason)) {
 			return error;
 		}
 	}

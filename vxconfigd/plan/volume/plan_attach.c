@@ -20,6 +20,7 @@
 #include "base/format/drl_size.h"
 #include "base/format/cow_size.h"
 #include "base/errors.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
@@ -89,12 +90,13 @@ static int attach_check_count(struct plan_work *work, const Vx__Vol *vol, size_t
 /* ---- vxassist mirror ---- */
 
 static int add_log_one(struct plan_work *work, Vx__Vol *vol);
+static void add_host_logs(struct plan_work *work, Vx__Vol *vol, const struct layout *named);
 
 /* As the oldest complete plex, unless layout= says otherwise. */
 static void mirror_layout(const struct plan_work *work, const Vx__Vol *vol, struct layout *layout)
 {
 	layout->vol_rid = vol->rid;
-	layout->across = vol->mirror_across;
+	layout->across = NULL;
 	layout->log_min = layout->log_max = 0; /* A log gets its place after the mirrors. */
 	if (work->attrs.nmirror.text == NULL) {
 		layout->mirrors = 1;
@@ -110,7 +112,7 @@ static void mirror_layout(const struct plan_work *work, const Vx__Vol *vol, stru
 	}
 }
 
-static int mirror_one(struct plan_work *work, Vx__Vol *vol)
+static int mirrors_add(struct plan_work *work, Vx__Vol *vol, bool is_snapshot)
 {
 	struct allocation *allocation;
 	char reason[VX_REASON_MAX];
@@ -125,6 +127,7 @@ static int mirror_one(struct plan_work *work, Vx__Vol *vol)
 		return plan_attr_bad(work, &work->attrs.layout, "only a new volume can be layered");
 	}
 	mirror_layout(work, vol, &layout);
+	layout.is_snapshot = is_snapshot;
 	error = attach_check_count(work, vol, layout.mirrors);
 	if (error != 0) {
 		return error;
@@ -140,14 +143,27 @@ static int mirror_one(struct plan_work *work, Vx__Vol *vol)
 			     PLEX_ATTACH_NEW);
 	}
 	allocation_free(allocation);
-	if (layout.ordered && vol->mirror_across[0] != '\0' &&
+	if (layout.ordered && !is_snapshot && vol->mirror_across[0] != '\0' &&
 	    !mirror_rule_holds(work->after, vol, vol->mirror_across, reason)) {
 		return plan_say(work, MIRROR_ACROSS, vol->name, vol->mirror_across, reason);
+	}
+	if (!is_snapshot && !layout.names_nolog && !LIFE_MUTANT(V192_MIRROR_LOGS)) {
+		add_host_logs(work, vol, &layout);
 	}
 	if (layout.names_log && volume_plexes(work->after, vol).logs == 0) {
 		error = add_log_one(work, vol);
 	}
 	return error == 0 ? plan_pace(work, vol) : error;
+}
+
+int plan_add_snapshot_mirrors(struct plan_work *work, Vx__Vol *vol)
+{
+	return mirrors_add(work, vol, true);
+}
+
+static int mirror_one(struct plan_work *work, Vx__Vol *vol)
+{
+	return mirrors_add(work, vol, false);
 }
 
 int plan_volume_mirror(struct plan_work *work)
@@ -177,11 +193,98 @@ static void log_begin(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 	plan_quiesce(work, vol->rid);
 }
 
+/* Adds the logs of the layout. Returns false, and a text in out_reason, if there is no room. */
+static bool logs_add(struct plan_work *work, Vx__Vol *vol, const struct layout *layout, char *out_reason)
+{
+	struct allocation *allocation;
+
+	if (plan_layout_place(work->after, layout, vol->len, &allocation, out_reason) != 0) {
+		return false;
+	}
+	vol->region_len = vol->region_len != 0 ? vol->region_len : drl_region_len(vol->len);
+	for (size_t i = 0; i < allocation->plex_count; i++) {
+		log_begin(work, vol, plan_layout_add_plex(work, vol, 0, &allocation->plex[i]));
+	}
+	allocation_free(allocation);
+	return true;
+}
+
+static bool layout_has_disk(const struct layout *layout, const Vx__Dm *dm)
+{
+	for (size_t i = 0; i < layout->disk_count; i++) {
+		if (layout->disk[i] == dm->rid) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Sets a flag for each disk of the configuration that holds a plex of the volume with that role. */
+static void role_disks(const Vx__Config *config, const Vx__Vol *vol, enum plex_role role, bool *out_is_used)
+{
+	memset(out_is_used, 0, VX_DISKS_MAX * sizeof(*out_is_used));
+	for_each_subdisk (sd, config) {
+		const Vx__Plex *plex = subdisk_plex(config, sd);
+
+		if (plex != NULL && plex->vol_rid == vol->rid && plex_role(plex) == role) {
+			out_is_used[record_index(config, RECORD_DM, sd->dm_rid)] = true;
+		}
+	}
+}
+
+/* Gives the host a log unless it has one: on a disk that the command allows, or else beside the mirror. */
+static void add_host_log(struct plan_work *work, Vx__Vol *vol, const struct layout *named, const char *host,
+			 const bool *has_mirror)
+{
+	const Vx__Config *config = work->after;
+	const struct plex_counts plexes = volume_plexes(config, vol);
+	struct layout layout = { .columns = 1, .log_min = 1, .log_max = 1, .vol_rid = vol->rid };
+	bool has_log[VX_DISKS_MAX];
+	char reason[VX_REASON_MAX];
+
+	role_disks(config, vol, PLEX_IS_LOG, has_log);
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const Vx__Dm *dm = config->dm[i];
+		const bool is_usable = !dm->failing && (plan_disk_by_id(work, dm->diskid) != NULL || disk_is_away(config, dm));
+
+		if (strcmp(dm->host, host) != 0) {
+			continue;
+		}
+		if (has_log[i]) {
+			return;
+		}
+		if (layout_has_disk(named, dm) || (has_mirror[i] && is_usable)) {
+			layout.disk[layout.disk_count++] = dm->rid;
+		}
+	}
+	if (layout.disk_count == 0 || plexes.data + plexes.moving + plexes.logs >= VX_PLEXES_MAX ||
+	    !logs_add(work, vol, &layout, reason)) {
+		plan_warn(work, "volume %s has no room for a log on %s%s, so a resync may have to copy all of it",
+			  volume_whole(config, vol)->name, host[0] != '\0' ? "host " : "the shared disks", host);
+	}
+}
+
+/* V192: without a log on each host of a mirror, the restart of a host costs a full copy. */
+static void add_host_logs(struct plan_work *work, Vx__Vol *vol, const struct layout *named)
+{
+	const Vx__Config *config = work->after;
+	bool has_mirror[VX_DISKS_MAX], is_exported = false;
+
+	role_disks(config, vol, PLEX_IS_MIRROR, has_mirror);
+	for (size_t i = 0; i < config->n_dm; i++) {
+		is_exported |= has_mirror[i] && config->dm[i]->host[0] != '\0';
+	}
+	for (size_t i = 0; is_exported && i < config->n_dm; i++) {
+		if (has_mirror[i]) {
+			add_host_log(work, vol, named, config->dm[i]->host, has_mirror);
+		}
+	}
+}
+
 static int add_log_one(struct plan_work *work, Vx__Vol *vol)
 {
-	struct layout layout = { .columns = 1, .across = vol->mirror_across };
+	struct layout layout = { .columns = 1 };
 	size_t mirrors = volume_plexes(work->after, vol).data, logs = volume_plexes(work->after, vol).logs;
-	struct allocation *allocation;
 	char reason[VX_REASON_MAX];
 	int error = plan_check_has_plex(work, vol) ?: plan_layout_disks(work, 1, &layout);
 
@@ -193,22 +296,17 @@ static int add_log_one(struct plan_work *work, Vx__Vol *vol)
 	}
 	layout.log_max = layout.log_min = value_or(&work->attrs.nlog, 1);
 	if (logs == 0 && work->attrs.nlog.text == NULL && mirrors + LAYOUT_LOGS <= VX_PLEXES_MAX) {
-		layout.log_max = LAYOUT_LOGS; /* as for a new volume */
+		layout.log_max = plan_layout_log_count(work->after, (unsigned int)mirrors); /* as for a new volume */
 	}
 	layout.vol_rid = vol->rid;
 	error = attach_check_count(work, vol, layout.log_min);
 	if (error != 0) {
 		return error;
 	}
-	if (plan_layout_place(work->after, &layout, vol->len, &allocation, reason) != 0) {
+	if (!logs_add(work, vol, &layout, reason)) {
 		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)vol->len,
 				reason);
 	}
-	vol->region_len = vol->region_len != 0 ? vol->region_len : drl_region_len(vol->len);
-	for (size_t i = 0; i < allocation->plex_count; i++) {
-		log_begin(work, vol, plan_layout_add_plex(work, vol, 0, &allocation->plex[i]));
-	}
-	allocation_free(allocation);
 	return 0;
 }
 

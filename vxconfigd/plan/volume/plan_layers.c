@@ -165,8 +165,7 @@ static int logs_add(struct plan_work *work, Vx__Vol *vol, const struct plexes *o
 	struct layout layout = { .columns = 1,
 				 .log_min = (unsigned int)old->logs,
 				 .log_max = (unsigned int)old->logs,
-				 .vol_rid = vol->rid,
-				 .across = vol->mirror_across };
+				 .vol_rid = vol->rid };
 	struct allocation *allocation = NULL;
 	char reason[VX_REASON_MAX];
 	int error = -VX_E_NOSPACE;

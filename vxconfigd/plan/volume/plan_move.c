@@ -143,8 +143,7 @@ static int targets_check(struct plan_work *work, const Vx__Plex *plex, const Vx_
 			 const struct allocate_extent *to, size_t count)
 {
 	const Vx__Config *config = work->after;
-	const struct mirror_rule rule = { plex->vol_rid, plex->rid, plex->is_log,
-					  plex_volume(config, plex)->mirror_across };
+	const struct mirror_rule rule = mirror_rule_of_plex(config, plex, LEEWAY_ANY_DOMAIN);
 	enum mirror_bar bar[VX_DISKS_MAX];
 	uint64_t len = 0;
 

@@ -4,11 +4,13 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "base/model/plex.h"
 #include "base/proto.h"
+#include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/volume/plan_mend.h"
 #include "vxconfigd/plan/work/plan_end.h"
 #include "vxconfigd/plan/work/plan_work.h"
@@ -217,9 +219,33 @@ static unsigned int reduce_have(const struct plan_work *work, const Vx__Vol *vol
 	return have;
 }
 
+/* V192: counts the other plexes of its kind in each failure domain of the plex, up to VX_PLEXES_MAX. */
+static int plex_rivals(const Vx__Config *config, const Vx__Plex *plex)
+{
+	const struct mirror_rule rule = mirror_rule_of_plex(config, plex, LEEWAY_FREE_DOMAINS);
+	const Vx__Dm *seen[VX_DISKS_MAX];
+	size_t count = 0;
+	unsigned int rivals = 0;
+
+	for_each_subdisk_of (sd, config, plex) {
+		const Vx__Dm *dm = subdisk_disk(config, sd);
+		bool is_new = domain_has_both(rule.domain, dm, dm);
+
+		for (size_t i = 0; i < count; i++) {
+			is_new &= !domain_has_both(rule.domain, seen[i], dm);
+		}
+		if (is_new) {
+			seen[count++] = dm;
+			rivals += mirror_rule_rivals(config, &rule, dm);
+		}
+	}
+	return (int)MIN(rivals, VX_PLEXES_MAX);
+}
+
 /*
  * The one to go: a plex that counts, unless it is the last such. Among equals it is one that is not
- * up to date, not accessible or on a failing disk, then the youngest. NULL: none is meant.
+ * up to date, not accessible or on a failing disk, then the one that shares most domains, then
+ * the youngest. NULL: none is meant.
  */
 static Vx__Plex *reduce_choose(const struct plan_work *work, const Vx__Vol *vol, bool is_log)
 {
@@ -240,6 +266,7 @@ static Vx__Plex *reduce_choose(const struct plan_work *work, const Vx__Vol *vol,
 			    : plan_disk_missed(work, plex) != NULL ? 2
 								   : plex_failing_disk(work->after, plex) != NULL);
 
+		rank = rank * (VX_PLEXES_MAX + 1) + plex_rivals(work->after, plex);
 		if (rank >= best_rank) {
 			best = plex;
 			best_rank = rank;

@@ -37,13 +37,14 @@ static bool relayout_allows(const Vx__Relayout *relayout, const Vx__Dm *dm)
 enum reach { ONLY_OTHER_DISKS, ALSO_OLD_DISKS, ALSO_SNAPSHOT_DISKS, REACHES };
 
 static void layout_choose_disks(struct plan_work *work, const Vx__Vol *vol, const Vx__Plex *old,
-				enum reach reach, struct layout *layout)
+				enum mirror_leeway leeway, enum reach reach, struct layout *layout)
 {
 	const Vx__Config *config = work->after;
-	const struct mirror_rule rule = { layout->vol_rid, old->rid, false, vol->mirror_across };
+	struct mirror_rule rule = mirror_rule_of_plex(config, old, leeway);
 	const Vx__Vol *relative[VX_DISKS_MAX];
 	enum mirror_bar bar[VX_DISKS_MAX];
 
+	rule.vol_rid = layout->vol_rid;
 	snapshot_relatives(config, vol, relative);
 	mirror_rule_bars(config, &rule, bar);
 	layout->disk_count = 0;
@@ -66,16 +67,18 @@ static struct allocation *successor_place(struct plan_work *work, const Vx__Vol 
 				 .columns = vol->relayout->to->columns,
 				 .stripe_width = vol->relayout->to->stripe_width,
 				 .vol_rid = LIFE_MUTANT(V161_APART) ? 0 : vol->rid,
-				 .replaced_rid = old->rid,
-				 .across = vol->mirror_across };
+				 .replaced_rid = old->rid };
 	struct allocation *allocation = NULL;
 
 	snprintf(out_reason, VX_REASON_MAX, "there is no such disk");
-	for (enum reach reach = ONLY_OTHER_DISKS; reach < REACHES; reach++) {
-		layout_choose_disks(work, vol, old, reach, &layout);
-		if (layout.disk_count > 0 && plan_layout_place(work->after, &layout, vol->len,
-							       &allocation, out_reason) == 0) {
-			return allocation;
+	for (enum mirror_leeway leeway = LEEWAY_OWN_DOMAIN; leeway <= LEEWAY_ANY_DOMAIN; leeway++) {
+		for (enum reach reach = ONLY_OTHER_DISKS; reach < REACHES; reach++) {
+			layout_choose_disks(work, vol, old, leeway, reach, &layout);
+			if (layout.disk_count > 0 &&
+			    plan_layout_place(work->after, &layout, vol->len, &allocation,
+					      out_reason) == 0) {
+				return allocation;
+			}
 		}
 	}
 	return NULL;
@@ -192,7 +195,7 @@ int plan_relayout_give_way(struct plan_work *work, Vx__Vol *vol, const Vx__Plex 
 
 	if (target == NULL || target == plex || target->relayout_of == plex->rid || plex->is_log ||
 	    config_plex_rid(work->before, plex->rid)->vol_rid != 0 ||
-	    !plexes_fail_together(work->after, plex, target, vol->mirror_across)) {
+	    !plexes_fail_together(work->after, plex, target, domain_rule_of(work->after, vol).tag)) {
 		return 0;
 	}
 	plan_warn(work,
@@ -285,6 +288,7 @@ int plan_relayout_rehearse(const struct plan_work *work, const Vx__Vol *vol, uin
 	}
 	if (error == 0) {
 		plan_warn_shared_disk(&trial, work->after, copy);
+		plan_warn_common_domains(&trial, work->before);
 	}
 	*out_peak = most - present;
 	proto_free(trial.after);

@@ -15,8 +15,8 @@
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
+#include "vxconfigd/plan/volume/plan_defer.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
-#include "vxconfigd/plan/volume/plan_site.h"
 
 static int volume_resize(struct plan_work *work, Vx__Vol *vol, uint64_t len);
 
@@ -119,21 +119,22 @@ static bool disk_is_last_resort(const struct plan_work *work, const Vx__Plex *pl
 	if (dm->spare || dm->reserve || dm->removed) {
 		return false;
 	}
-	if (plex->kstate == VX__KSTATE__KS_DETACHED) {
-		return (dm->failing || is_missing) && !LIFE_MUTANT(V143_MISSING);
+	if (plex->kstate == VX__KSTATE__KS_DETACHED) { /* The disks of a host that is away are ordinary ones (V196). */
+		return (dm->failing || (is_missing && !disk_is_away(work->after, dm))) && !LIFE_MUTANT(V143_MISSING);
 	}
 	return dm->failing && !is_missing && plex_uses_disk(work->after, plex, dm) &&
 	       volume_is_cache(volume_whole(work->after, plex_volume(work->after, plex))) && !LIFE_MUTANT(V143_FAILING);
 }
 
-static int column_place(const struct plan_work *work, struct allocate_more want, struct allocate_column *out_place,
-			char *out_reason)
+static int column_try(const struct plan_work *work, struct allocate_more want, struct allocate_column *out_place,
+		      char *out_reason)
 {
 	int error = allocate_more(work->after, &want, out_place, out_reason);
 	const size_t ordinary = want.disk_count;
 	uint64_t disk[VX_DISKS_MAX];
 
-	if (error == 0 || work->env == NULL || work->request->n_operand > 2) {
+	if (error == 0 || work->env == NULL || work->request->n_operand > 2 ||
+	    (want.leeway == LEEWAY_OWN_DOMAIN && !plex_is_detached(want.plex))) {
 		return error;
 	}
 	want.disk = memcpy(disk, want.disk, want.disk_count * sizeof(*disk));
@@ -143,6 +144,18 @@ static int column_place(const struct plan_work *work, struct allocate_more want,
 		}
 	}
 	return want.disk_count > ordinary ? allocate_more(work->after, &want, out_place, out_reason) : error;
+}
+
+/* V192: a detached plex rather grows on the missing disks of its own domain than in another one. */
+static int column_place(const struct plan_work *work, struct allocate_more want, struct allocate_column *out_place,
+			char *out_reason)
+{
+	int error = -VX_E_NOSPACE;
+
+	for (want.leeway = LEEWAY_OWN_DOMAIN; error != 0 && want.leeway <= LEEWAY_ANY_DOMAIN; want.leeway++) {
+		error = column_try(work, want, out_place, out_reason);
+	}
+	return error;
 }
 
 static int column_grow(struct plan_work *work, const Vx__Plex *plex, uint32_t column,
@@ -203,8 +216,8 @@ static int plex_resize(struct plan_work *work, Vx__Plex *plex, const struct layo
 	plex->len = column_len * columns;
 	if (plex_is_attaching(plex)) { /* V31: the end of the shorter attach must not count for this one. */
 		plex->attach = work->after->next_rid++;
-	} else if (error == 0 && column_len > have && vol->allsites && plex->kstate == VX__KSTATE__KS_DETACHED) {
-		plan_site_warn_later(work, plex);
+	} else if (error == 0 && column_len > have && plex_is_detached(plex)) {
+		plan_defer_warn(work, plex);
 	}
 	return error;
 }

@@ -29,9 +29,5 @@ bool plan_site_is_offline(const struct plan_work *work, const Vx__Plex *plex);
 int plan_site_return(struct plan_work *work, const Vx__Plex *plex);
 /* V150: refuses a command that takes a mirror from a site. Call it before config_follow(). */
 int plan_sites_guard(struct plan_work *work);
-/* V143: the plexes that a new volume has at a missing site begin detached, as after a failure. */
-void plan_sites_defer(struct plan_work *work);
-/* Warns that the new space of this detached plex has no data yet. */
-void plan_site_warn_later(struct plan_work *work, const Vx__Plex *plex);
 
 #endif

@@ -1,13 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What sites mean for the plans of all other commands, and for the master's own. */
 #include <stdio.h>
-#include <stdlib.h>
-#include <sys/param.h>
 
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/metadata/placement/sites.h"
-#include "vxconfigd/metadata/volume/losses.h"
-#include "vxconfigd/plan/allocation/plan_storage.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 
 /* ---- the return of a site (V153) ---- */
@@ -108,62 +104,6 @@ int plan_site_return(struct plan_work *work, const Vx__Plex *plex)
 	}
 	site_set_state(work->after, site, SITE_RECOVER);
 	return 0;
-}
-
-/* ---- new space at a site that is down (V143) ---- */
-
-void plan_site_warn_later(struct plan_work *work, const Vx__Plex *plex)
-{
-	const Vx__Config *config = work->after;
-	const size_t site = site_of_plex(config, plex);
-
-	if (site != NO_SITE) {
-		plan_warn(work, "volume %s gets its mirror at site %s only when that site is back",
-			  volume_whole(config, plex_volume(config, plex))->name,
-			  config->dg->site[site]->name);
-	}
-}
-
-static void needs_drop_missing_sites(struct plan_work *work)
-{
-	struct plan *plan = work->plan;
-
-	for (size_t i = plan->need_disk_count; i > 0; i--) {
-		if (plan_disk_is_at_missing_site(
-			    work, config_dm_disk(work->after, plan->need_disk[i - 1]))) {
-			free(plan->need_disk[i - 1]);
-			plan->need_disk[i - 1] = plan->need_disk[--plan->need_disk_count];
-			plan->need_disk[plan->need_disk_count] = NULL;
-		}
-	}
-}
-
-void plan_sites_defer(struct plan_work *work)
-{
-	Vx__Config *config = work->after;
-
-	if (!work->spans_sites) {
-		return;
-	}
-	for_each_plex (plex, config) {
-		const bool is_new = MIN(plex->rid, plex->vol_rid) >= work->before->next_rid;
-		const Vx__Vol *vol = is_new ? plex_volume(config, plex) : NULL;
-
-		if (vol == NULL || !vol->allsites) {
-			continue;
-		}
-		const Vx__Dm *missed = plan_disk_missed(work, plex);
-
-		if (missed != NULL && plan_disk_is_at_missing_site(work, missed) &&
-		    plan_volume_has_source(work, vol)) {
-			losses_detach(config, plex);
-			plex->mixture = !plex->is_log;
-			needs_drop_missing_sites(work);
-		}
-		if (plex_is_detached(plex) || plex_detached_site(config, plex) != NO_SITE) {
-			plan_site_warn_later(work, plex);
-		}
-	}
 }
 
 /* ---- commands that take a mirror from a site (V150) ---- */

@@ -9,7 +9,9 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/mutant.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/volume/failure_domain.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/metadata/volume/unlogged.h"
@@ -338,6 +340,28 @@ void plan_warn_shared_disk(struct plan_work *work, const Vx__Config *before, con
 				  relative[i]->name, after->dm[i]->name);
 		}
 	}
+}
+
+void plan_warn_common_domains(struct plan_work *work, const Vx__Config *before)
+{
+	const Vx__Config *after = work->after;
+	struct common_domain *is = common_domains(after, COMMON_TO_PLANNED_MIRRORS), *was = NULL;
+
+	for (size_t i = 0; i < after->n_vol && !LIFE_MUTANT(V195_WARNING); i++) {
+		const Vx__Vol *vol = after->vol[i];
+
+		if (is[i].tag == NULL || vol->upper_rid != 0) {
+			continue;
+		}
+		was = was ?: common_domains(before, COMMON_TO_PLANNED_MIRRORS);
+		/* One more mirror that does not help gets the warning again. */
+		if (is[i].mirrors > was[record_index(before, RECORD_VOL, vol->rid)].mirrors) {
+			plan_warn(work, "all mirrors of volume %s depend on %s %s, and would be lost together", vol->name,
+				  is[i].tag, is[i].value);
+		}
+	}
+	free(was);
+	free(is);
 }
 
 bool plan_volume_has_source(const struct plan_work *work, const Vx__Vol *vol)

@@ -25,6 +25,7 @@ struct plan_work {
 	struct plan *plan;
 	Vx__Reply *reply;
 	bool spans_sites; /* V143: a new volume also gets space at a site whose disks are all missing. */
+	bool uses_away_host; /* V196: a new plex has got space on a host that is away. */
 	/* plan_guard(), for a planner that rehearses later steps. Only the planners of verbs have it. */
 	int (*guard)(struct plan_work *work, const struct setback *setback, unsigned int purpose);
 	struct { /* -o slow, -o iosize */
@@ -100,6 +101,8 @@ __attribute__((format(printf, 2, 3))) void plan_warn(struct plan_work *work, con
 void plan_warn_unlogged(struct plan_work *work, const Vx__Vol *vol);
 /* V94: warns of each disk that the volume of `after` newly shares with its origin or a snapshot. */
 void plan_warn_shared_disk(struct plan_work *work, const Vx__Config *before, const Vx__Vol *vol);
+/* V195: warns of each volume of `after` whose mirrors are newly all in one failure domain. */
+void plan_warn_common_domains(struct plan_work *work, const Vx__Config *before);
 void plan_add_label(struct plan *plan, const char *diskid);
 /* The disk of this node that has that id, NULL if it is not seen. */
 const Vx__DiskInfo *plan_disk_by_id(const struct plan_work *work, const char *diskid);
@@ -120,6 +123,8 @@ int plan_pace(struct plan_work *work, Vx__Vol *vol);
 int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol);
 /* Begins to fill a plex that the plan has made. */
 void plan_attach_new(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex);
+/* Adds the plexes that the request asks for to a flat volume, as future snapshot mirrors. Or the message. */
+int plan_add_snapshot_mirrors(struct plan_work *work, Vx__Vol *vol);
 /* Begins to attach the plex, or the message. named: -o fmr, if it is given, is meant for all its disks. */
 int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, bool named);
 /* Makes the plex the only up-to-date one of its stopped volume. */
