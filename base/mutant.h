@@ -279,6 +279,8 @@
 	X(T30_PROOF, "a host that leaves gets only the changes when it returns") \
 	X(T30_STAMP, "a disk must show the close generation of its handover") \
 	X(T30_CARRY, "a later close generation does not hide a missed handover") \
+	X(T30_LAST, "a volume stops when its last up-to-date plex leaves") \
+	X(T31_UNLOGGED, "mirrors without a log are CLEAN when their group is closed") \
 	X(T30_STOPPED, "the plex of a stopped volume keeps its fast resync too") \
 	X(T31_CLOSE, "hosts that stop together close their groups together") \
 	X(T31_CLOSED, "the views of such a stop leave the closed groups alone") \

@@ -72,15 +72,17 @@ static bool plex_avoids(const Vx__Config *config, const Vx__Plex *plex, const bo
 }
 
 bool host_is_being_relieved(const Vx__Config *config, const bool *is_missing, const char *host,
-			    const Vx__Vol *vol)
+			    const Vx__Vol *vol, bool reattaches)
 {
 	const struct dependencies needed = volume_dependencies(config, vol);
 	bool *is_gone = disks_gone_with(config, is_missing, host);
 	bool is_relieved = false;
 
 	for_each_plex (plex, config) {
-		if (plex_role(plex) != PLEX_IS_MIRROR ||
-		    !(plex_is_attaching(plex) || plex_is_detached_by_failure(plex))) {
+		const bool is_due = reattaches && plex_is_detached_by_failure(plex) &&
+				    !plex->detached_by_command;
+
+		if (plex_role(plex) != PLEX_IS_MIRROR || !(plex_is_attaching(plex) || is_due)) {
 			continue;
 		}
 

@@ -18,8 +18,8 @@ bool *host_needed_volumes(const Vx__Config *config, const bool *is_missing, cons
 /* Returns true if the disks without the host have less than half of the configuration copies. */
 bool host_has_quorum_copies(const Vx__Config *config, const bool *is_missing, const char *host);
 /* Returns true if a mirror that the volume needs is being brought up to date on other disks, or
- * is about to be. */
+ * if the master reattaches failed plexes and is about to do that. */
 bool host_is_being_relieved(const Vx__Config *config, const bool *is_missing, const char *host,
-			    const Vx__Vol *vol);
+			    const Vx__Vol *vol, bool reattaches);
 
 #endif

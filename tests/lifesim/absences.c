@@ -112,7 +112,7 @@ static bool mirrors_have_logs(const Vx__Config *config, const Vx__Vol *vol)
 				     ? hosts
 				     : 0;
 	}
-	return (mirror_hosts & ~log_hosts) == 0;
+	return (mirror_hosts & ~log_hosts) == 0 && volume_has_maps(config, vol);
 }
 
 static void absence_begin(const Vx__Config *before, const Vx__Vol *vol, const Vx__Plex *plex)

@@ -15,6 +15,7 @@
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/restarts.h"
 #include "tests/lifesim/tally.h"
+#include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 
@@ -94,6 +95,35 @@ static void disk_roll_back(struct san_disk *disk, bool needs_detach)
 	}
 }
 
+static struct disk_stamp disk_read_stamp(const struct san_disk *disk)
+{
+	struct disk_stamp stamp = { 0 };
+	uint64_t latest = 0;
+
+	for (size_t i = 0; i < LABEL_BLOCKS; i++) {
+		struct disk_label label;
+		char reason[VX_REASON_MAX];
+		uint64_t sequence = 0;
+
+		if (disk_label_decode(disk->bytes + i * VX_BLOCK, &label, &sequence, reason) == 0 &&
+		    sequence >= latest) {
+			latest = sequence;
+			stamp = label.stamp;
+		}
+	}
+	return stamp;
+}
+
+/* D25 notices the rollback only if all labels have taken the close. Otherwise vxconfigd has warned. */
+static void roll_back_closed(struct san_disk *disk, struct disk_stamp saved)
+{
+	const struct disk_stamp stamp = disk_read_stamp(disk);
+
+	if (stamp.on_all && (stamp.epoch != saved.epoch || stamp.seq != saved.seq)) {
+		disk_roll_back(disk, false);
+	}
+}
+
 static void roll_back_away(struct host *host, struct san_disk *disk)
 {
 	const uint64_t until_us = world.now_us + DETACH_US;
@@ -118,6 +148,7 @@ void corruption_play_roll_back(const struct step *step)
 	}
 
 	const bool is_shared = model.config->dg->shared;
+	const struct disk_stamp saved = disk_read_stamp(disk);
 
 	faults_save_disk(disk);
 	volumes_write(host, true);
@@ -130,13 +161,13 @@ void corruption_play_roll_back(const struct step *step)
 		restarts_end();
 	} else if (step->during == DURING_STOP && is_shared) {
 		if (restarts_stop((UINT64_C(1) << world.host_count) - 1, 0)) {
-			disk_roll_back(disk, false);
+			roll_back_closed(disk, saved);
 		}
 		restarts_end();
 	} else if (step->during == DURING_AWAY && !player_has(WITH_SITES)) {
 		roll_back_away(host, disk); /* A site would keep the disk as its point in time. */
 	} else if (shell_run(host, "vxdg deport data") == 0) {
-		disk_roll_back(disk, false);
+		roll_back_closed(disk, saved);
 	}
 	(void)admin_await_group(RETURN_LIMIT_US / 2);
 }

@@ -27,6 +27,7 @@ void links_on_command(const char *line, const struct process *utility)
 		"vxsnap * dis *",  "vxsnap * refresh *", "vxmend * fix *",
 		"vxplex * dis *",  "vxdg * -k *",	 "vxdg * usesite *",
 		"vxdg*-f*import*", "*overridessb*",	 "vxconfigrestore *",
+		"vxassist * snapclear *",
 	};
 
 	for (size_t i = 0; i < VX_COUNT_OF(enders); i++) {

@@ -27,6 +27,7 @@ static const char *const verbs[] = {
 	[INTERNAL_GROUP_MOVE] = "finishmove",
 	[INTERNAL_RELAYOUT] = "relayout",
 	[INTERNAL_HANDOVER] = "handover",
+	[INTERNAL_STOP_UNLOGGED] = "stopunlogged",
 	[INTERNAL_CLOSE] = "close",
 	[INTERNAL_START] = "startwaiting",
 };

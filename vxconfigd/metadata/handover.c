@@ -49,6 +49,38 @@ static const Vx__Plex *plex_before_loss(const Vx__Config *before, const Vx__Plex
 		       : NULL;
 }
 
+static bool part_has_accessible_plex(const Vx__Config *config, const Vx__Vol *part,
+				     bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	for_each_plex_of (plex, config, part) {
+		bool is_usable = plex_is_current(part, plex);
+
+		for_each_subdisk_of (sd, config, plex) {
+			is_usable = is_usable && is_seen(ctx, subdisk_disk(config, sd)->diskid);
+		}
+		if (is_usable) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool volume_is_accessible(const Vx__Config *config, const Vx__Vol *vol,
+				 bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	for_each_part (part, config, vol) {
+		if (!part->layered && !part_has_accessible_plex(config, part, is_seen, ctx)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+void handover_volume_waits(Vx__Vol *vol)
+{
+	vol->host_wait = vol->host_wait ?: PROTO_NEW(vx__host_wait, Vx__HostWait);
+}
+
 /* ---- a host leaves (T30) ---- */
 
 static bool disk_stays(void *ctx, const char *diskid)
@@ -57,6 +89,16 @@ static bool disk_stays(void *ctx, const char *diskid)
 
 	return strcmp(config_dm_disk(sight->config, diskid)->host, sight->leaver) != 0 &&
 	       sight->is_seen(sight->ctx, diskid);
+}
+
+bool handover_takes_volume(const Vx__Config *config, const Vx__Vol *vol, const char *host,
+			   bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	struct sight sight = { config, host, is_seen, ctx };
+
+	return vol->upper_rid == 0 && volume_is_started(vol) && !LIFE_MUTANT(T30_LAST) &&
+	       volume_is_accessible(config, vol, is_seen, ctx) &&
+	       !volume_is_accessible(config, vol, disk_stays, &sight);
 }
 
 bool handover_begin(Vx__Config *config, const char *host,
@@ -151,10 +193,10 @@ static void volumes_note_waits(const Vx__Config *found, const struct handover_di
 		const Vx__Vol *part = subdisk_volume(config, sd);
 		Vx__Vol *vol = part != NULL ? volume_whole(config, part) : NULL;
 
-		if (vol != NULL && vol->host_wait == NULL && !volume_is_started(vol) &&
+		if (vol != NULL && !volume_is_started(vol) &&
 		    volume_is_started(config_vol_rid(found, vol->rid)) &&
 		    disk_is_late(disks, subdisk_disk(config, sd))) {
-			vol->host_wait = PROTO_NEW(vx__host_wait, Vx__HostWait);
+			handover_volume_waits(vol);
 		}
 	}
 }
@@ -189,34 +231,11 @@ void handover_open(const Vx__Config *found, struct disk_stamp stored,
 	volumes_note_waits(found, disks, config);
 }
 
-static bool part_has_accessible_plex(const Vx__Config *config, const Vx__Vol *part,
-				     bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
-{
-	for_each_plex_of (plex, config, part) {
-		bool is_usable = plex_is_current(part, plex);
-
-		for_each_subdisk_of (sd, config, plex) {
-			is_usable = is_usable && is_seen(ctx, subdisk_disk(config, sd)->diskid);
-		}
-		if (is_usable) {
-			return true;
-		}
-	}
-	return false;
-}
-
 bool handover_volume_is_due(const Vx__Config *config, const Vx__Vol *vol,
 			    bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
 {
-	if (vol->host_wait == NULL || LIFE_MUTANT(T32_START)) {
-		return false;
-	}
-	for_each_part (part, config, vol) {
-		if (!part->layered && !part_has_accessible_plex(config, part, is_seen, ctx)) {
-			return false;
-		}
-	}
-	return true;
+	return vol->host_wait != NULL && !LIFE_MUTANT(T32_START) &&
+	       volume_is_accessible(config, vol, is_seen, ctx);
 }
 
 /* ---- all hosts leave (T31) ---- */
@@ -255,7 +274,7 @@ void handover_follow(Vx__Config *config)
 			proto_free(plex->handover);
 			plex->handover = NULL;
 		}
-		if (plex->full_copy != NULL && !plex_is_attaching(plex)) {
+		if (plex->full_copy != NULL && (!plex_is_attaching(plex) || plex->since != 0)) {
 			proto_free(plex->full_copy);
 			plex->full_copy = NULL;
 		}

@@ -16,6 +16,13 @@ struct handover_disks {
 	void *ctx;
 };
 
+/* T32: records that the master is to start the stopped volume when its plexes are accessible. */
+void handover_volume_waits(Vx__Vol *vol);
+
+/* T30: returns true for a started volume whose last up-to-date plex leaves with the host. */
+bool handover_takes_volume(const Vx__Config *config, const Vx__Vol *vol, const char *host,
+			   bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
+
 /*
  * T30: detaches what the group can do without on the disks of the host, and records the close
  * generation that those disks must get. Returns false if none of them is accessible.

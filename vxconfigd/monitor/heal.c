@@ -25,6 +25,7 @@
 #include "vxconfigd/monitor/heal_group.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/relayouts.h"
+#include "vxconfigd/server/server.h"
 
 struct heal {
 	struct heal_settings settings;
@@ -197,7 +198,8 @@ static void volumes_start_waiting(struct heal_group *heal, const struct group *g
 {
 	const Vx__Config *config = group->config;
 
-	if (clock_ms() < heal->start_ms && config->seq == heal->start_seq) {
+	if ((clock_ms() < heal->start_ms && config->seq == heal->start_seq) ||
+	    server_host_is_leaving(heal->configd, NULL)) {
 		return;
 	}
 	for_each_volume (vol, config) {

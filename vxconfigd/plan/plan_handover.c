@@ -3,6 +3,7 @@
 #include "vxconfigd/plan/plan_handover.h"
 
 #include "base/errors.h"
+#include "base/mutant.h"
 #include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/plan/work/plan_end.h"
@@ -14,13 +15,53 @@ static bool disk_is_accessible(void *ctx, const char *diskid)
 	return plan_disk_by_id(ctx, diskid) != NULL;
 }
 
+/* T32 starts the volume again. */
+static void volume_stop_until_return(struct plan_work *work, Vx__Vol *vol)
+{
+	(void)plan_stop_one(work, vol); /* It refuses nothing. */
+	handover_volume_waits(vol);
+}
+
 int plan_hand_over(const Vx__Config *config, const struct plan_env *env, const char *host,
-		   struct plan **out_plan)
+		   bool is_forced, struct plan **out_plan)
 {
 	struct plan_work work = plan_automatic_begin(config, env);
 
+	work.flags.force = is_forced;
+	for_each_volume (vol, work.after) {
+		if (handover_takes_volume(work.after, vol, host, disk_is_accessible, &work)) {
+			volume_stop_until_return(&work, vol);
+		}
+	}
 	return plan_automatic_end(&work, handover_begin(work.after, host, disk_is_accessible, &work),
 				  out_plan);
+}
+
+static bool volume_has_unlogged_mirrors(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for_each_part (part, config, vol) {
+		const struct plex_counts plexes = volume_plexes(config, part);
+
+		if (plexes.current > 1 && plexes.logs_valid == 0) {
+			return !LIFE_MUTANT(T31_UNLOGGED);
+		}
+	}
+	return false;
+}
+
+int plan_stop_unlogged(const Vx__Config *config, const struct plan_env *env, bool is_forced,
+		       struct plan **out_plan)
+{
+	struct plan_work work = plan_automatic_begin(config, env);
+
+	work.flags.force = is_forced;
+	for_each_volume (vol, work.after) {
+		if (vol->upper_rid == 0 && volume_is_started(vol) &&
+		    volume_has_unlogged_mirrors(work.after, vol)) {
+			volume_stop_until_return(&work, vol);
+		}
+	}
+	return plan_automatic_end(&work, work.plan->quiesce_count > 0, out_plan);
 }
 
 /* A close is a deport that leaves the labels with the cluster. */

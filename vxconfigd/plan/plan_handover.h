@@ -5,9 +5,14 @@
 
 #include "vxconfigd/plan/work/plan_change.h"
 
-/* Each returns 0, or -VX_E_STALE if there is nothing to do. */
+/*
+ * Each returns 0, or -VX_E_STALE if there is nothing to do. With is_forced the volumes that a plan
+ * stops become NEEDSYNC, because a node has refused to call them CLEAN (V35).
+ */
 int plan_hand_over(const Vx__Config *config, const struct plan_env *env, const char *host,
-		   struct plan **out_plan);
+		   bool is_forced, struct plan **out_plan);
+int plan_stop_unlogged(const Vx__Config *config, const struct plan_env *env, bool is_forced,
+		       struct plan **out_plan);
 int plan_close(const Vx__Config *config, struct plan **out_plan);
 int plan_start_waiting(const Vx__Config *config, const struct plan_env *env,
 		       struct plan **out_plan);

@@ -14,7 +14,8 @@
 
 bool share_allows(const Vx__Request *request)
 {
-	if (internal_verb(request) == INTERNAL_HANDOVER || internal_verb(request) == INTERNAL_CLOSE) {
+	if (internal_verb(request) == INTERNAL_HANDOVER || internal_verb(request) == INTERNAL_CLOSE ||
+	    internal_verb(request) == INTERNAL_STOP_UNLOGGED) {
 		return false; /* They write labels. */
 	}
 	if (request_flags(request).dry_run || internal_verb(request) == INTERNAL_GROUP_MOVE) {

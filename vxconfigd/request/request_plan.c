@@ -260,7 +260,10 @@ static int request_plan_healing(struct request *req, enum internal_verb verb, co
 	rc = verb == INTERNAL_FINISH ? plan_snapshot_finish(request_base(req), &env, out_plan, req->reply) :
 	     verb == INTERNAL_RELAYOUT ? plan_relayout_next(request_base(req), &env, operand, out_plan) :
 	     verb == INTERNAL_HANDOVER ? plan_hand_over(request_base(req), &env,
-							cview_name(&req->configd->cluster, (uint32_t)operand), out_plan) :
+							cview_name(&req->configd->cluster, (uint32_t)operand),
+							request_flags(req->request).force, out_plan) :
+	     verb == INTERNAL_STOP_UNLOGGED ?
+		     plan_stop_unlogged(request_base(req), &env, request_flags(req->request).force, out_plan) :
 	     verb == INTERNAL_START  ? plan_start_waiting(request_base(req), &env, out_plan) :
 	     verb == INTERNAL_MAPS   ? plan_maps_convert(request_base(req), &env, out_plan) :
 				       req->configd->ops->plan_healing(req->group, verb, request_base(req), &env, out_plan);
@@ -382,6 +385,7 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		break;
 	case INTERNAL_HANDOVER:
 	case INTERNAL_START:
+	case INTERNAL_STOP_UNLOGGED:
 	case INTERNAL_FINISH:
 	case INTERNAL_MAPS:
 	case INTERNAL_MARK:

@@ -9,11 +9,13 @@
 struct leave_permit {
 	uint32_t nodeid;
 	uint64_t epoch, until_ms;
+	unsigned int tries; /* of its handover */
 };
 
-/* T31: a node that has asked whether it may leave, again and again since first_ms. */
+/* T31: a node that has asked in this view whether it may leave, again and again since first_ms. */
 struct leave_request {
 	uint32_t nodeid;
+	uint64_t epoch;
 	uint64_t first_ms, last_ms;
 };
 
@@ -21,6 +23,7 @@ struct leaves {
 	struct leave_permit permit;
 	struct leave_request request[VX_NODES_MAX]; /* by slot */
 	unsigned int transactions;		    /* handovers and closes that have not ended */
+	bool has_failed;			    /* one of them, since the last try began */
 	uint64_t begun_ms;			    /* of the last of them */
 	uint64_t close_epoch;			    /* the view in which a close was last tried */
 };

@@ -12,6 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/conf/conf.h"
 #include "base/ipc/leave_words.h"
 #include "base/model/hosts.h"
 #include "base/model/own_name.h"
@@ -26,6 +27,7 @@
 #include "vxconfigd/server/relay.h"
 
 #define REASONS_MAX 8
+#define HANDOVER_TRIES 3
 
 struct question {
 	struct configd *configd;
@@ -110,6 +112,7 @@ static void check_own_opens(struct question *question)
 static void check_group(struct question *question, const Vx__Config *config)
 {
 	const char *group = config->dg->name, *host = question->node;
+	const bool reattaches = conf_get_bool(question->configd->conf, CONF_auto_reattach);
 	bool is_missing[VX_DISKS_MAX];
 
 	for (size_t i = 0; i < config->n_dm; i++) {
@@ -124,7 +127,7 @@ static void check_group(struct question *question, const Vx__Config *config)
 		if (!is_needed[i] || vol->upper_rid != 0) {
 			continue;
 		}
-		if (host_is_being_relieved(config, is_missing, host, vol)) {
+		if (host_is_being_relieved(config, is_missing, host, vol, reattaches)) {
 			say(question, "%s/%s is being resynchronized from this node", group,
 			    vol->name);
 		} else if (other_user(question, config, vol) != NULL) {
@@ -157,8 +160,10 @@ static void check_groups(struct question *question)
 
 static void transaction_on_ended(void *ctx, const Vx__Reply *reply)
 {
-	(void)reply; /* If it has failed, the node leaves as one that has not handed over (T29). */
-	((struct leaves *)ctx)->transactions--;
+	struct leaves *leaves = ctx;
+
+	leaves->transactions--;
+	leaves->has_failed |= reply->exit_code != 0;
 }
 
 static void transaction_begin(const struct question *question, const struct group *group,
@@ -230,9 +235,14 @@ static bool check_transactions(struct question *question)
 
 /* ---- all members leave (T31) ---- */
 
-static bool request_is_current(const struct leave_request *request, uint32_t nodeid)
+/* A request from an earlier view may be that of a node which has left and joined again since. */
+static bool request_is_current(const struct configd *configd, const Vx__Member *member)
 {
-	return request->nodeid == nodeid && clock_ms() - request->last_ms < VX_LEAVE_ASKED_MS;
+	const struct leave_request *request = &configd->server->leaves.request[member->nid];
+
+	return request->nodeid == member->nodeid &&
+	       request->epoch == cview_epoch(&configd->cluster) &&
+	       clock_ms() - request->last_ms < VX_LEAVE_ASKED_MS;
 }
 
 static const struct leave_request *request_note(const struct question *question,
@@ -240,8 +250,9 @@ static const struct leave_request *request_note(const struct question *question,
 {
 	struct leave_request *request = &question->configd->server->leaves.request[member->nid];
 
-	if (!request_is_current(request, member->nodeid)) {
+	if (!request_is_current(question->configd, member)) {
 		*request = (struct leave_request){ .nodeid = member->nodeid,
+						   .epoch = cview_epoch(&question->configd->cluster),
 						   .first_ms = clock_ms() };
 	}
 	request->last_ms = clock_ms();
@@ -252,12 +263,10 @@ static const struct leave_request *request_note(const struct question *question,
 static const char *member_not_ready(const struct question *question)
 {
 	const Vx__View *view = question->configd->cluster.view;
-	const struct leaves *leaves = &question->configd->server->leaves;
 	const struct group *group = NULL;
 
 	for (size_t i = 0; i < view->n_member; i++) {
-		if (!request_is_current(&leaves->request[view->member[i]->nid],
-					view->member[i]->nodeid)) {
+		if (!request_is_current(question->configd, view->member[i])) {
 			return view->member[i]->name;
 		}
 	}
@@ -287,6 +296,7 @@ static void check_joint_stop(struct question *question, const struct leave_reque
 
 	if (member == NULL) {
 		leaves->close_epoch = cview_epoch(cluster);
+		(void)transactions_begin(question, group_can_close, INTERNAL_STOP_UNLOGGED);
 		(void)transactions_begin(question, group_can_close, INTERNAL_CLOSE);
 		say(question, "all nodes leave, and the master closes the disk groups");
 	} else if (operand_after(question, LEAVE_ALL_STOP) != NULL) {
@@ -309,9 +319,10 @@ static bool permit_is_valid(const struct configd *configd)
 
 bool server_host_is_leaving(struct configd *configd, const char *host)
 {
+	const uint32_t nodeid = configd->server->leaves.permit.nodeid;
+
 	return permit_is_valid(configd) &&
-	       strcmp(cview_name(&configd->cluster, configd->server->leaves.permit.nodeid), host) ==
-		       0;
+	       (host == NULL || strcmp(cview_name(&configd->cluster, nodeid), host) == 0);
 }
 
 /* One node leaves at a time, because each was judged with the disks of the others. */
@@ -322,8 +333,12 @@ static void permit_grant(struct question *question)
 	const bool is_new = !permit_is_valid(configd) || permit->nodeid != question->nodeid;
 
 	*permit = (struct leave_permit){ question->nodeid, cview_epoch(&configd->cluster),
-					 clock_ms() + VX_LEAVE_PERMIT_MS };
-	if (is_new) {
+					 clock_ms() + VX_LEAVE_PERMIT_MS,
+					 is_new ? 0 : permit->tries };
+	/* After the last try the node leaves as one that has not handed over (T29). */
+	if (is_new || (configd->server->leaves.has_failed && permit->tries < HANDOVER_TRIES)) {
+		permit->tries++;
+		configd->server->leaves.has_failed = false;
 		(void)transactions_begin(question, group_can_hand_over, INTERNAL_HANDOVER);
 	}
 	(void)check_transactions(question);

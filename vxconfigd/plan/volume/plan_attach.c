@@ -339,7 +339,8 @@ static bool attach_trusts(const struct plan_work *work, const Vx__Plex *plex, bo
 		plex_is_proven(work->after, plex, work->env->heartbeat_of, work->env->heartbeat_ctx));
 }
 
-static const char *attach_full_reason(const struct plan_work *work, const Vx__Vol *vol, const Vx__Plex *plex)
+static const char *attach_full_reason(const struct plan_work *work, const Vx__Vol *vol, const Vx__Plex *plex,
+				      bool is_trusted)
 {
 	if (work->flags.no_fast_resync) {
 		return "the command has the option nofmr";
@@ -348,17 +349,20 @@ static const char *attach_full_reason(const struct plan_work *work, const Vx__Vo
 		return volume_plexes(work->after, vol).logs == 0 ? "the volume has no log (vxassist addlog)" :
 								   "no log has recorded what the plex lacks";
 	}
+	if (is_trusted) {
+		return "a log has no room for the change maps";
+	}
 	return plex->handover != NULL || plex_has_proof(work->after, plex) ?
 		       "its disk is older than it was at the detach" :
 		       "nothing proves that its disk has not been rolled back since the detach";
 }
 
-/* Call this before the plex loses its generation. */
-static void attach_explain_full(const struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex)
+/* Call this before the plex loses its generation. If it keeps that, handover_follow() drops the reason. */
+static void attach_explain_full(const struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex, bool is_trusted)
 {
 	if (protocol_has(work->env->protocol, FEATURE_HANDOVER)) {
 		plex->full_copy = plex->full_copy ?: PROTO_NEW(vx__full_copy, Vx__FullCopy);
-		proto_string_set(&plex->full_copy->reason, attach_full_reason(work, vol, plex));
+		proto_string_set(&plex->full_copy->reason, attach_full_reason(work, vol, plex, is_trusted));
 	}
 }
 
@@ -417,10 +421,8 @@ int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, b
 	if (plex->len < vol->len) {
 		return plan_say(work, PLEX_SHORT, plex->name, vol->name);
 	}
-	if (plex->since == 0 || !attach_trusts(work, plex, named)) {
-		attach_explain_full(work, vol, plex);
-		plex->since = 0;
-	}
+	attach_explain_full(work, vol, plex, attach_trusts(work, plex, named));
+	plex->since = attach_trusts(work, plex, named) ? plex->since : 0;
 	attach_begin(work, vol, plex, PLEX_ATTACH);
 	return plan_pace(work, vol);
 }
