@@ -5,6 +5,7 @@
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "vxconfigd/metadata/handover.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/plan/work/plan_end.h"
 
@@ -31,6 +32,8 @@ int plan_hand_over(const Vx__Config *config, const struct plan_env *env, const c
 	for_each_volume (vol, work.after) {
 		if (handover_takes_volume(work.after, vol, host, disk_is_accessible, &work)) {
 			volume_stop_until_return(&work, vol);
+		} else if (volume_is_started(vol) && volume_has_maps(work.after, vol)) {
+			plan_quiesce(&work, vol->rid);
 		}
 	}
 	return plan_automatic_end(&work, handover_begin(work.after, host, disk_is_accessible, &work),

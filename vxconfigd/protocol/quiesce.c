@@ -62,7 +62,7 @@ static bool volume_gives_up_mirror(const Vx__Config *before, const Vx__Config *a
 		if (plex_is_current(was, before->plex[i])) {
 			const Vx__Plex *plex = config_plex_rid(after, before->plex[i]->rid);
 
-			if (plex == NULL || plex->vol_rid != was->rid) {
+			if (plex == NULL || plex->vol_rid != was->rid || (plex_is_detached(plex) && !plex_is_iofail(plex))) {
 				return config_vol_rid(after, was->rid) != NULL;
 			}
 		}
@@ -70,13 +70,14 @@ static bool volume_gives_up_mirror(const Vx__Config *before, const Vx__Config *a
 	return false;
 }
 
-/* T30: the plex must have every write before its disks get their close generation. */
-static bool volume_hands_over(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *was)
+/*
+ * T30: the host's plexes must have every write before its disks get their close generation. And
+ * what the host leaves unsaved would count as changed for as long as it is away.
+ */
+static bool host_hands_over(const Vx__Config *before, const Vx__Config *after)
 {
-	for (size_t i = 0; after->dg->fss && i < after->n_plex; i++) {
-		const Vx__Plex *plex = after->plex[i];
-
-		if (plex->vol_rid == was->rid && plex->handover != NULL && plex->handover->number > before->next_rid) {
+	for (size_t i = 0; after->dg->fss && i < after->n_dm; i++) {
+		if (after->dm[i]->handover != NULL && after->dm[i]->handover->number > before->next_rid) {
 			return true;
 		}
 	}
@@ -93,6 +94,8 @@ static bool volume_is_converted(const Vx__Config *before, const Vx__Config *afte
 
 void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSuspend *suspend)
 {
+	const bool hands_over = host_hands_over(before, after);
+
 	for (size_t i = 0; i < suspend->n_vol_rid; i++) {
 		const Vx__Vol *was = config_vol_rid(before, suspend->vol_rid[i]);
 		const Vx__Vol *is = config_vol_rid(after, suspend->vol_rid[i]);
@@ -108,7 +111,7 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 			PROTO_ADD(suspend->split_rid, suspend->n_split_rid, was->rid);
 		}
 		if (was != NULL && (volume_needs_saving(before, after, was, is) || volume_gives_up_mirror(before, after, was) ||
-				    volume_hands_over(before, after, was))) {
+				    hands_over)) {
 			PROTO_ADD(suspend->saved_rid, suspend->n_saved_rid, was->rid);
 		}
 		if (was == NULL || is == NULL) {

@@ -168,6 +168,19 @@ static void losses_tell_plex(const Vx__Config *config, const Vx__Vol *vol, const
 		    config->dg->name, vol->name, plex->name, disks, config->dg->name, vol->name);
 }
 
+/* T30: returns the host that takes the plex away in order with this change, or NULL. */
+static const char *plex_leaving_host(const Vx__Config *before, const Vx__Config *after, const Vx__Plex *plex)
+{
+	for_each_subdisk_of (sd, after, plex) {
+		const Vx__Dm *dm = subdisk_disk(after, sd);
+
+		if (dm->handover != NULL && dm->handover->number > before->next_rid) {
+			return dm->host;
+		}
+	}
+	return NULL;
+}
+
 static void losses_tell_plexes(const Vx__Config *before, const Vx__Config *after)
 {
 	for (size_t i = 0; i < after->n_plex; i++) {
@@ -177,7 +190,14 @@ static void losses_tell_plexes(const Vx__Config *before, const Vx__Config *after
 
 		if (old != NULL && plex_takes_io(old) && index < after->n_vol &&
 		    plex->state == VX__PLEX_STATE__PLEX_IOFAIL && !plex_takes_io(plex)) {
-			losses_tell_plex(after, after->vol[index], plex);
+			const char *host = plex_leaving_host(before, after, plex);
+
+			if (host != NULL) {
+				log_notice("dg=%s vol=%s plex=%s is detached until host %s is back", after->dg->name,
+					   after->vol[index]->name, plex->name, host);
+			} else {
+				losses_tell_plex(after, after->vol[index], plex);
+			}
 		}
 	}
 }
@@ -215,7 +235,8 @@ void losses_tell(const Vx__Config *before, const Vx__Config *after)
 		}
 		if (was[old].plexes > 0 && is[i].plexes == 0 &&
 		    vol->kstate == VX__KSTATE__KS_DISABLED) {
-			log_warning("dg=%s vol=%s is stopped", after->dg->name, vol->name);
+			log_warning("dg=%s vol=%s is stopped%s", after->dg->name, vol->name,
+				    vol->host_wait != NULL ? ", and starts by itself when its hosts are back" : "");
 		}
 	}
 	free(was);
