@@ -281,6 +281,10 @@
 	X(T30_CARRY, "a later close generation does not hide a missed handover") \
 	X(T30_LAST, "a volume stops when its last up-to-date plex leaves") \
 	X(T31_UNLOGGED, "mirrors without a log are CLEAN when their group is closed") \
+	X(T34_KEEP, "a mirror that has missed no write is up to date") \
+	X(T34_WRITTEN, "the change maps must show that it has missed none") \
+	X(T34_LOG, "its host's log is valid again too") \
+	X(T34_PROOF, "the plex that a waiting volume starts without keeps its fast resync") \
 	X(T30_STOPPED, "the plex of a stopped volume keeps its fast resync too") \
 	X(T31_CLOSE, "hosts that stop together close their groups together") \
 	X(T31_CLOSED, "the views of such a stop leave the closed groups alone") \

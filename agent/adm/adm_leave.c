@@ -180,8 +180,9 @@ int adm_maystop(const struct adm_options *options, int count, char **word)
 		}
 		wait_show(&wait);
 		if (clock_ms() >= end_ms) {
-			return adm_error(ADM_MAY_NOT_STOP, error == 0 ? "others need its disks"
-								      : "the master does not answer");
+			return adm_error(ADM_MAY_NOT_STOP, error == 0
+								   ? "others need its disks"
+								   : "the master does not answer");
 		}
 		poll(NULL, 0, VX_LEAVE_LOOK_MS);
 	}

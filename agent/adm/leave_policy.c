@@ -14,7 +14,8 @@ void leave_watch_update(struct leave_watch *watch, const struct transition *tran
 	watch->transition = transition != NULL ? *transition : (struct transition){ 0 };
 
 	const struct transition *now = &watch->transition;
-	const bool is_taken_back = transition != NULL && watch->had_own_stop && !now->wants_own_stop;
+	const bool is_taken_back =
+		transition != NULL && watch->had_own_stop && !now->wants_own_stop;
 	const bool holds_up = (now->has_work || is_taken_back) && !now->is_busy;
 
 	watch->had_own_stop |= now->wants_own_stop;

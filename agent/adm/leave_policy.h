@@ -10,9 +10,9 @@
 
 /* Zeroes: Pacemaker has not been asked, or does not run. */
 struct leave_watch {
-	struct transition transition; /* as last seen */
-	bool had_own_stop;	      /* The scheduler has wanted this node's stop before. */
-	bool holds_up;		      /* Pacemaker has work that waits for this stop, */
+	struct transition transition;	 /* as last seen */
+	bool had_own_stop;		 /* The scheduler has wanted this node's stop before. */
+	bool holds_up;			 /* Pacemaker has work that waits for this stop, */
 	uint64_t held_since_ms, seen_ms; /* ... from the one time to the other */
 };
 

@@ -36,10 +36,12 @@ static bool operation_is_pending_change(const xmlNode *operation)
 
 static void status_read(const xmlNode *status, const char *self, struct transition *transition)
 {
-	FOR_EACH_ELEMENT (state, status, "node_state") {
+	FOR_EACH_ELEMENT(state, status, "node_state")
+	{
 		const char *node = element_value(state, "uname");
 
-		FOR_EACH_ELEMENT (operation, state, "lrm_rsc_op") {
+		FOR_EACH_ELEMENT(operation, state, "lrm_rsc_op")
+		{
 			const bool is_vxclust = element_has(operation->parent, "type", "vxclust");
 
 			if (!operation_is_pending_change(operation)) {
@@ -57,15 +59,18 @@ static void status_read(const xmlNode *status, const char *self, struct transiti
 
 static bool action_is_pending(const xmlNode *status, const xmlNode *action, const char *resource)
 {
-	FOR_EACH_ELEMENT (state, status, "node_state") {
+	FOR_EACH_ELEMENT(state, status, "node_state")
+	{
 		const xmlNode *history =
 			element_has(state, "uname", element_value(action, "on_node"))
 				? element_find(state, "lrm_resource", resource)
 				: NULL;
 
-		FOR_EACH_ELEMENT (operation, history, "lrm_rsc_op") {
+		FOR_EACH_ELEMENT(operation, history, "lrm_rsc_op")
+		{
 			if (operation_is_pending_change(operation) &&
-			    element_has(operation, "operation", element_value(action, "operation"))) {
+			    element_has(operation, "operation",
+					element_value(action, "operation"))) {
 				return true;
 			}
 		}
@@ -77,7 +82,8 @@ static bool action_is_pending(const xmlNode *status, const xmlNode *action, cons
 static void graph_read(const xmlNode *graph, const xmlNode *status, const char *self,
 		       struct transition *transition)
 {
-	FOR_EACH_ELEMENT (action, graph, "rsc_op") {
+	FOR_EACH_ELEMENT(action, graph, "rsc_op")
+	{
 		const xmlNode *resource = element_find(action, "primitive", NULL);
 		const char *operation = element_value(action, "operation");
 		const char *node = element_value(action, "on_node");
@@ -99,7 +105,8 @@ static void graph_read(const xmlNode *graph, const xmlNode *status, const char *
 		transition->has_work |=
 			!action_is_pending(status, action, element_value(resource, "id"));
 	}
-	FOR_EACH_ELEMENT (event, graph, "crm_event") {
+	FOR_EACH_ELEMENT(event, graph, "crm_event")
+	{
 		transition->has_work |= element_has(event, "operation", "stonith");
 	}
 }

@@ -183,7 +183,8 @@ static const struct action written[] = {
 	{ "vxrelayout cancel", 2, "vxrelayout cancel %V", OF_RELAYOUT | IS_RARE },
 
 	/* local disks */
-	{ "vxassist make", 10, "vxassist make %N {%L|2m} host:%H host:%h {||init=active}", OF_LOCAL },
+	{ "vxassist make", 10, "vxassist make %N {%L|2m} host:%H host:%h {||init=active}",
+	  OF_LOCAL },
 	{ "vxassist make", 2, "vxassist make %N {%L|2m} {|nmirror=3}", OF_LOCAL },
 	{ "vxassist mirror", 2, "vxassist " BACKGROUND " mirror %V host:%H", OF_LOCAL },
 

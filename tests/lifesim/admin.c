@@ -329,14 +329,19 @@ void admin_play_stay_out(const struct step *step)
 void admin_play_erase_state(const struct step *step)
 {
 	for (const struct host *host = world.host; host < world.host + world.host_count; host++) {
-		DIR *directory =
-			(step_hosts(step) & 1u << host->index) != 0 ? opendir(host->state_dir) : NULL;
+		DIR *directory = (step_hosts(step) & 1u << host->index) != 0
+					 ? opendir(host->state_dir)
+					 : NULL;
 
 		if (directory == NULL) {
 			continue;
 		}
 		for (const struct dirent *entry = NULL; (entry = readdir(directory)) != NULL;) {
-			(void)unlinkat(dirfd(directory), entry->d_name, 0);
+			char path[PATH_MAX];
+
+			if (snprintf(path, sizeof(path), "%s/%s", host->state_dir, entry->d_name) > 0) {
+				(void)unlink(path);
+			}
 		}
 		closedir(directory);
 	}

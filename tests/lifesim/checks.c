@@ -127,7 +127,8 @@ void checks_full(const Vx__GroupInfo *info)
 	for (size_t i = 0; player_has(WITH_LOCAL) && i < info->n_vol; i++) {
 		const Vx__Vol *vol = config_vol_rid(config, info->vol[i]->rid);
 
-		if (!evaluates(FULL, vol != NULL && strcmp(info->vol[i]->redundancy, "full") == 0)) {
+		if (!evaluates(FULL,
+			       vol != NULL && strcmp(info->vol[i]->redundancy, "full") == 0)) {
 			continue;
 		}
 		for (unsigned int k = 0; k < world.host_count; k++) {
@@ -135,9 +136,10 @@ void checks_full(const Vx__GroupInfo *info)
 
 			if (volume_is_cached(vol) ? damage_takes_store(config, vol, disks)
 						  : damage_takes_plexes(config, vol, disks)) {
-				world_fail("FULL the status calls a volume fully redundant, but each "
-					   "mirror of %s needs host %s",
-					   vol->name, world.host[k].node);
+				world_fail(
+					"FULL the status calls a volume fully redundant, but each "
+					"mirror of %s needs host %s",
+					vol->name, world.host[k].node);
 			}
 		}
 	}

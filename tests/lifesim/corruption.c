@@ -114,7 +114,8 @@ static struct disk_stamp disk_read_stamp(const struct san_disk *disk)
 	return stamp;
 }
 
-/* D25 notices the rollback only if all labels have taken the close. Otherwise vxconfigd has warned. */
+/* D25 notices the rollback only if all labels have taken the close. Otherwise vxconfigd has warned.
+ */
 static void roll_back_closed(struct san_disk *disk, struct disk_stamp saved)
 {
 	const struct disk_stamp stamp = disk_read_stamp(disk);
@@ -233,7 +234,8 @@ static void verification_check(struct host *host, const struct model_volume *vol
 	snprintf(line, sizeof(line), "vxvol -g data -o all,fix verify %s", volume->vol->name);
 
 	struct shell_job *job = shell_start(host, line);
-	const bool has_run = shell_wait(job, REPAIR_US) == 0 || strstr(job->output, "differ") != NULL;
+	const bool has_run =
+		shell_wait(job, REPAIR_US) == 0 || strstr(job->output, "differ") != NULL;
 	const uint64_t until_us = world.now_us + REPAIR_US;
 
 	while (evaluates(DECAY, has_run && sound > 0) &&
@@ -283,8 +285,9 @@ void corruption_play_decay(const struct step *step)
 		return;
 	}
 	if (plex->is_log) { /* Each of its blocks has a checksum. */
-		(void)plex_decay(volume->records, plex,
-				 (uint32_t)random_below(FOR_CHOICES, plex->len * VX_SECTOR / VX_BLOCK));
+		(void)plex_decay(
+			volume->records, plex,
+			(uint32_t)random_below(FOR_CHOICES, plex->len * VX_SECTOR / VX_BLOCK));
 	} else if (volume_is_plain(volume->vol)) {
 		data_decay(step_host(step), volume, plex);
 	}

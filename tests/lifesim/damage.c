@@ -226,7 +226,8 @@ unsigned int damage_family_disks(const Vx__Config *config, const Vx__Vol *vol)
 		if (link != NULL && (other->rid == origin || link->source_rid == origin ||
 				     link->source_rid == vol->rid)) {
 			disks |= damage_used_disks(config, other) |
-				 damage_used_disks(config, config_vol_rid(config, link->source_rid)) |
+				 damage_used_disks(config,
+						   config_vol_rid(config, link->source_rid)) |
 				 damage_used_disks(config, config_vol_rid(config, link->store_rid));
 		}
 	}

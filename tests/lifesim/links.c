@@ -24,10 +24,9 @@ static const struct process *last_ender; /* the last utility that was asked to e
 void links_on_command(const char *line, const struct process *utility)
 {
 	static const char *const enders[] = {
-		"vxsnap * dis *",  "vxsnap * refresh *", "vxmend * fix *",
-		"vxplex * dis *",  "vxdg * -k *",	 "vxdg * usesite *",
-		"vxdg*-f*import*", "*overridessb*",	 "vxconfigrestore *",
-		"vxassist * snapclear *",
+		"vxsnap * dis *",    "vxsnap * refresh *",     "vxmend * fix *",  "vxplex * dis *",
+		"vxdg * -k *",	     "vxdg * usesite *",       "vxdg*-f*import*", "*overridessb*",
+		"vxconfigrestore *", "vxassist * snapclear *",
 	};
 
 	for (size_t i = 0; i < VX_COUNT_OF(enders); i++) {
@@ -41,8 +40,7 @@ static bool copy_may_fail(const Vx__Config *config, const Vx__Vol *vol)
 {
 	const unsigned int disks = faults_disks_lately(DISK_FAULTS);
 
-	return damage_takes_plexes(config, vol, disks) ||
-	       damage_takes_store(config, vol, disks) ||
+	return damage_takes_plexes(config, vol, disks) || damage_takes_store(config, vol, disks) ||
 	       damage_takes_data(config, vol, faults_disks_lately(PATH_FAULTS));
 }
 

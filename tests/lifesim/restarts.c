@@ -39,7 +39,8 @@ static struct restart {
 	bool had_command;
 	bool has_lost_group; /* A command may have deported or destroyed it. */
 	bool ran[MODEL_VOLUMES_MAX];
-	const Vx__Config *before_total; /* NULL unless the last stop was that of all hosts at once */
+	const Vx__Config
+		*before_total; /* NULL unless the last stop was that of all hosts at once */
 } restart;
 
 static uint64_t hosts_all(void)
@@ -99,7 +100,8 @@ static void restart_begin(void)
 	for (size_t i = 0; i < model.count; i++) {
 		restart.ran[i] = volume_is_usable(model.volume[i]);
 		for (unsigned int k = 0; k < world.host_count; k++) {
-			restart.ran[i] &= front_has_device(&world.host[k], model.volume[i]->vol->rid);
+			restart.ran[i] &=
+				front_has_device(&world.host[k], model.volume[i]->vol->rid);
 		}
 	}
 	for (unsigned int i = 0; i < world.host_count; i++) {
@@ -276,7 +278,8 @@ static bool members_are_majority(const Vx__Config *config)
 		const struct san_disk *disk = san_disk_with_id(config->dm[i]->diskid);
 
 		if (disk != NULL) {
-			hosts |= disk->host != NULL ? UINT64_C(1) << disk->host->index : hosts_all();
+			hosts |=
+				disk->host != NULL ? UINT64_C(1) << disk->host->index : hosts_all();
 		}
 	}
 	return 2 * __builtin_popcountll(hosts & ~hosts_out()) > __builtin_popcountll(hosts);
@@ -330,7 +333,8 @@ static void restart_check(void)
 		}
 		if (restart_is_sound() &&
 		    (!host->up || host->boots != operations[host->index].boots)) {
-			world_fail("START host %s is fenced in an orderly stop or start", host->node);
+			world_fail("START host %s is fenced in an orderly stop or start",
+				   host->node);
 		}
 	}
 	if (hosts_out() == 0) {

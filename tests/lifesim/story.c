@@ -391,9 +391,9 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	head->features = draw_head_features(options->features);
 
 	const bool is_local = (head->features & WITH_LOCAL) != 0;
-	const uint32_t allowed = is_local				 ? LOCAL_FAULTS
+	const uint32_t allowed = is_local			       ? LOCAL_FAULTS
 				 : (head->features & WITH_IOSHIP) != 0 ? UINT32_MAX
-									 : ~(1u << FAULT_link);
+								       : ~(1u << FAULT_link);
 
 	story.opens_with_moves = chance(50) && (head->features & WITH_MOVES) != 0;
 	story.kinds = draw_kinds(options->kinds & allowed);
@@ -404,8 +404,8 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	if ((head->features & (WITH_SITES | WITH_RELAYOUT | WITH_MOVES)) != 0) {
 		head->disks = DISKS_MAX;
 	} else {
-		head->disks = is_local ? head->hosts + below(head->hosts + 1)
-				       : 3 + below(DISKS_MAX - 2);
+		head->disks =
+			is_local ? head->hosts + below(head->hosts + 1) : 3 + below(DISKS_MAX - 2);
 	}
 	head->features |= chance(10) ? WITH_HOLES_IGNORED : 0;
 	head->features |= seed % 2 == 0 ? WITH_HANDOVERS : 0;

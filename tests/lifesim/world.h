@@ -28,8 +28,8 @@ struct host {
 	bool had_twin; /* Another host has had the same name. */
 	bool up;
 	bool is_starting, is_stopping; /* Pacemaker is starting or stopping vxha on it. */
-	bool stays_out; /* Its supervisor does not let it join the cluster. */
-	bool has_left;	/* The step "stop" has taken it out, and it has not joined since. */
+	bool stays_out;		       /* Its supervisor does not let it join the cluster. */
+	bool has_left; /* The step "stop" has taken it out, and it has not joined since. */
 	unsigned int boots;
 	uint64_t booted_us;
 	unsigned int power_cuts; /* the faults that keep it off */

@@ -129,6 +129,7 @@ struct format {
 	uint64_t *recover;
 	uint32_t folded; /* regions that need recovery after a fold */
 	struct map_merge merge;
+	uint64_t unchanged_since; /* not 0: the maps are only read (T34) */
 	bool dirty, fold;
 	int error;
 };
@@ -161,6 +162,10 @@ static void format_run(struct worker_job *job)
 {
 	struct format *format = (struct format *)((char *)job - offsetof(struct format, job));
 
+	if (format->unchanged_since != 0) {
+		format->error = map_disk_has_changes(&format->log, format->unchanged_since) ? -VX_E_STALE : 0;
+		return;
+	}
 	if (format->fold) {
 		/* V14: with a second log plex, an old block could have a higher sequence number than the new one. */
 		format->log.rewrites_unreadable = format->conf->logs == 1 && !LIFE_MUTANT(V14_SECTOR);
@@ -205,6 +210,10 @@ static void format_done(struct worker_job *job)
 
 	iod_job_end(format->load.op.iod, format->load.op.shared);
 	format->error = job->error != 0 ? job->error : format->error;
+	if (format->unchanged_since != 0) {
+		format_end(format, format->error, format->error != 0 ? "the mirror has missed writes" : NULL);
+		return;
+	}
 	if (format->error == 0 && format->fold) {
 		drl_disk_tell_damage(&format->log);
 		log_notice("dg=%s vol=%s: %u of %u regions need recovery", format->conf->group,
@@ -347,8 +356,9 @@ static void format_opened(struct gather *gather)
 		format->bare = volconf_get(volume->conf);
 	}
 	format_part(format, volume);
+	format->unchanged_since = request->unchanged_since;
 	if (format->fresh.logs == 0) {
-		format_end(format, 0, NULL);
+		format_end(format, request->unchanged_since != 0 ? -VX_E_STALE : 0, NULL);
 		return;
 	}
 	format->dirty = request->dirty;

@@ -223,6 +223,29 @@ void map_disk_visit(struct drl_disk *log, const struct map_visit *visit)
 	free(io);
 }
 
+static void latest_note(void *ctx, uint32_t first, uint32_t end, const struct map_entry *entry)
+{
+	uint64_t *latest = ctx;
+
+	*latest = first < end ? MAX(*latest, entry->generation) : *latest;
+}
+
+bool map_disk_has_changes(struct drl_disk *log, uint64_t since)
+{
+	const struct volconf *conf = log->conf;
+	uint64_t latest = 0;
+
+	if (!volconf_has_maps(conf)) {
+		return true;
+	}
+
+	const struct map_visit visit = { 0, (uint32_t)howmany(conf->length, conf->maps.grain_bytes),
+					 0, latest_note, &latest };
+
+	map_disk_visit(log, &visit);
+	return latest >= since && !LIFE_MUTANT(T34_WRITTEN);
+}
+
 /* ---- saving ---- */
 
 /* Returns the part of the batch that lies in that block. */

@@ -25,6 +25,9 @@ struct map_visit {
 
 void map_disk_visit(struct drl_disk *log, const struct map_visit *visit);
 
+/* Returns false only if the maps show that no grain has changed in that generation or later. */
+bool map_disk_has_changes(struct drl_disk *log, uint64_t since);
+
 /*
  * Makes a batch durable in an area of all log plexes. Only one node may write an area at a time.
  * Returns the number of blocks that one log plex got, or -EIO if any of them has failed.

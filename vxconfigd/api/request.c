@@ -27,7 +27,8 @@ static const char *const verbs[] = {
 	[INTERNAL_GROUP_MOVE] = "finishmove",
 	[INTERNAL_RELAYOUT] = "relayout",
 	[INTERNAL_HANDOVER] = "handover",
-	[INTERNAL_STOP_UNLOGGED] = "stopunlogged",
+	[INTERNAL_BEFORE_CLOSE] = "stopvolumes",
+	[INTERNAL_UNCHANGED] = "keepmirror",
 	[INTERNAL_CLOSE] = "close",
 	[INTERNAL_START] = "startwaiting",
 };

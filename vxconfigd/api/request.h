@@ -26,7 +26,8 @@ enum internal_verb {
 	INTERNAL_UNREADABLE, /* volume, first sector, length: no plex can read them (V98) */
 	INTERNAL_REWRITTEN, /* the same: they have new data */
 	INTERNAL_HANDOVER,  /* node id: that host is about to leave (T30) */
-	INTERNAL_STOP_UNLOGGED, /* the next transaction closes the group (T31) */
+	INTERNAL_BEFORE_CLOSE, /* the next transaction closes the group (T31) */
+	INTERNAL_UNCHANGED,	    /* a plex that has left may have missed no write (T34) */
 	INTERNAL_CLOSE,	    /* all members are about to leave (T31) */
 	INTERNAL_START,	    /* volumes that have waited for a host (T32) */
 	/* monitor/ plans these, from what it has found out (V77, V78). */

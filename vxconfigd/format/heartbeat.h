@@ -39,7 +39,8 @@ bool heartbeat_fits(const struct private_layout *layout);
 
 /* Returns the newer heartbeat, or none unless the blocks have two consecutive ones of the disk. */
 struct heartbeat heartbeat_decode(const uint8_t *blocks, const char *diskid);
-/* Puts this heartbeat into the block count % 2, and its predecessor into the other one. peers may be NULL. */
+/* Puts this heartbeat into the block count % 2, and its predecessor into the other one. peers may
+ * be NULL. */
 void heartbeat_encode(struct heartbeat beat, const struct heartbeat_peers *peers,
 		      const char *diskid, uint8_t *out_blocks);
 /* Reads the list beside the heartbeat that heartbeat_decode() returns. */

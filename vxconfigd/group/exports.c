@@ -108,9 +108,10 @@ bool exports_reclaim(struct configd *configd, const Vx__Config *config)
 	for_each_disk (dm, config) {
 		if (!dm->removed && strcmp(dm->host, configd->cluster.node) == 0 &&
 		    disk_lacks_export(configd->disks, dm->diskid)) {
-			log_notice("dg=%s disk %s is exported again: the disk group has it as a disk "
-				   "of this node, whose local state does not",
-				   config->dg->name, dm->name);
+			log_notice(
+				"dg=%s disk %s is exported again: the disk group has it as a disk "
+				"of this node, whose local state does not",
+				config->dg->name, dm->name);
 			disk_set_exported(configd->disks, dm->diskid, true, NULL, NULL);
 			has_reclaimed = true;
 		}

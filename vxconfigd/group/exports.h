@@ -10,7 +10,8 @@ void exports_update(struct configd *configd);
 /* Sends the list in any case, unless the node has never had one. done() may be called from here. */
 void exports_send(struct configd *configd, void (*done)(void *ctx, int error, const char *reason),
 		  void *ctx);
-/* R36: exports again the local disks that the records give to this node. Returns true if there were any. */
+/* R36: exports again the local disks that the records give to this node. Returns true if there were
+ * any. */
 bool exports_reclaim(struct configd *configd, const Vx__Config *config);
 /* T32, T33: see handover_open(). The version is that with which the group was last in use. */
 void exports_open_group(const struct configd *configd, const Vx__Config *found, uint64_t epoch,

@@ -32,7 +32,8 @@ void leaving_keep_closed(struct configd *configd, const char *dgid)
 		snprintf(leaving->closed[leaving->closed_count++], DISK_ID_SIZE, "%s", dgid);
 	}
 	loop_timer_set(configd->loop, &leaving->timer,
-		       VX_LEAVE_PERMIT_MS + clust_stall_ms(configd->clust), closed_on_time, configd);
+		       VX_LEAVE_PERMIT_MS + clust_stall_ms(configd->clust), closed_on_time,
+		       configd);
 }
 
 bool leaving_keeps_closed(struct configd *configd, const char *dgid)

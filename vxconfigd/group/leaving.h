@@ -25,7 +25,8 @@ bool leaving_keeps_closed(struct configd *configd, const char *dgid);
 bool leaving_has_closed(const struct configd *configd);
 void leaving_forget_closed(struct configd *configd);
 
-/* R32: the master tells all members what a node waits for. They log it, and keep it for vxstatus. */
+/* R32: the master tells all members what a node waits for. They log it, and keep it for vxstatus.
+ */
 void leaving_announce_wait(struct configd *configd, uint32_t nodeid, const char *reason);
 void leaving_on_wait(struct configd *configd, const Vx__LeaveWait *message);
 void leaving_report_waits(const struct configd *configd, Vx__Reply *reply);

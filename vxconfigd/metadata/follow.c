@@ -58,6 +58,6 @@ void config_follow(const Vx__Config *before, Vx__Config *after)
 	instant_follow(before, after);
 	since_follow(before, after);
 	reattach_follow(after);
-	handover_follow(after);
+	handover_follow(before, after);
 	resume_follow(before, after);
 }

@@ -10,7 +10,9 @@
 #include "vxconfigd/metadata/placement/copies_place.h"
 #include "vxconfigd/metadata/placement/hosts.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/since.h"
+#include "vxconfigd/metadata/volume/failure_domain.h"
 #include "vxconfigd/metadata/volume/losses.h"
 
 struct sight {
@@ -38,27 +40,41 @@ static bool plex_has_handed_over(const Vx__Config *config, const Vx__Plex *plex,
 	return true;
 }
 
-/* Returns the earlier record of a data plex that has only now become IOFAIL, and else NULL. */
+/* Returns the earlier record of a plex that has only now become IOFAIL, and else NULL. */
 static const Vx__Plex *plex_before_loss(const Vx__Config *before, const Vx__Plex *plex)
 {
 	const Vx__Plex *old = config_plex_rid(before, plex->rid);
 
-	return !plex->is_log && plex->vol_rid != 0 && plex_is_iofail(plex) && old != NULL &&
+	return plex->vol_rid != 0 && plex_is_iofail(plex) && old != NULL &&
 			       !plex_is_iofail(old)
 		       ? old
 		       : NULL;
+}
+
+static bool plex_waits_for_host(const Vx__Config *config, const Vx__Plex *plex)
+{
+	const Vx__Vol *vol = plex_volume(config, plex);
+
+	return vol != NULL && !volume_is_started(vol) && plex_is_current(vol, plex) &&
+	       volume_whole(config, vol)->host_wait != NULL;
+}
+
+static bool plex_is_accessible(const Vx__Config *config, const Vx__Plex *plex,
+			       bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	for_each_subdisk_of (sd, config, plex) {
+		if (!is_seen(ctx, subdisk_disk(config, sd)->diskid)) {
+			return false;
+		}
+	}
+	return true;
 }
 
 static bool part_has_accessible_plex(const Vx__Config *config, const Vx__Vol *part,
 				     bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
 {
 	for_each_plex_of (plex, config, part) {
-		bool is_usable = plex_is_current(part, plex);
-
-		for_each_subdisk_of (sd, config, plex) {
-			is_usable = is_usable && is_seen(ctx, subdisk_disk(config, sd)->diskid);
-		}
-		if (is_usable) {
+		if (plex_is_current(part, plex) && plex_is_accessible(config, plex, is_seen, ctx)) {
 			return true;
 		}
 	}
@@ -126,16 +142,19 @@ bool handover_begin(Vx__Config *config, const char *host,
 	for_each_plex (plex, config) {
 		const Vx__Plex *old = plex_before_loss(before, plex);
 
-		if (old == NULL || !plex_has_handed_over(config, plex, number)) {
+		if ((old == NULL && !plex_waits_for_host(config, plex)) ||
+		    (plex->is_log && !plex_is_valid_log(old)) ||
+		    !plex_has_handed_over(config, plex, number)) {
 			continue;
 		}
 		handover_set(&plex->handover, number);
 
 		Vx__Vol *vol = plex_volume(config, plex);
 
-		if (!volume_is_started(vol) && plex_is_current(plex_volume(before, old), old) &&
+		if (old != NULL && !volume_is_started(vol) &&
+		    volume_is_clean(vol) && plex_is_current(plex_volume(before, old), old) &&
 		    !LIFE_MUTANT(T30_STOPPED)) {
-			since_begin_stopped(config, vol, plex);
+			since_begin_equal(config, vol, plex);
 		}
 	}
 	proto_free(before);
@@ -218,13 +237,13 @@ void handover_open(const Vx__Config *found, struct disk_stamp stored,
 	for_each_plex (plex, config) {
 		const Vx__Plex *old = plex_before_loss(found, plex);
 
-		if (old == NULL || plex->since == 0) {
+		if ((old == NULL || plex->since == 0) && !plex_waits_for_host(config, plex)) {
 			continue;
 		}
 		if (was_closed && plex_has_handed_over(config, plex, last.next_rid) &&
 		    !LIFE_MUTANT(T33_CLOSED)) {
 			handover_set(&plex->handover, last.next_rid);
-		} else if (!was_closed && plex_serves_reads(old)) {
+		} else if (!was_closed && old != NULL && plex_serves_reads(old)) {
 			plex_prove_by_heartbeats(config, plex, disks, stored.epoch);
 		}
 	}
@@ -238,6 +257,72 @@ bool handover_volume_is_due(const Vx__Config *config, const Vx__Vol *vol,
 	       volume_is_accessible(config, vol, is_seen, ctx);
 }
 
+void handover_start(Vx__Config *config, const Vx__Vol *vol,
+		    bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	if (vol->host_wait == NULL || !volume_is_accessible(config, vol, is_seen, ctx)) {
+		return;
+	}
+	for_each_part (part, config, vol) {
+		for_each_plex_of (plex, config, part) {
+			if (!plex_is_detached(plex) &&
+			    !plex_is_accessible(config, plex, is_seen, ctx)) {
+				losses_detach(config, plex);
+			}
+		}
+	}
+}
+
+/* ---- a mirror that has missed no write (T34) ---- */
+
+static bool plex_is_away(const Vx__Config *config, const Vx__Plex *plex)
+{
+	for_each_subdisk_of (sd, config, plex) {
+		if (!disk_is_away(config, subdisk_disk(config, sd))) {
+			return false;
+		}
+	}
+	return plex->handover != NULL && plex_is_detached_by_failure(plex) &&
+	       !plex->detached_by_command;
+}
+
+bool handover_may_be_unchanged(const Vx__Config *config, const Vx__Plex *plex)
+{
+	const Vx__Vol *vol = plex_volume(config, plex);
+
+	if (plex_role(plex) != PLEX_IS_MIRROR || plex->since == 0 || plex->since_len != 0 ||
+	    !plex_is_away(config, plex) || !volume_has_maps(config, vol) ||
+	    vol->maps > plex->handover->number || vol->blank != 0 || vol->zeroing != 0) {
+		return false;
+	}
+	/* V118: a plex that returns from a snapshot needs entries which the old log may lack. */
+	for_each_plex_of (other, config, vol) {
+		if (other->since != 0 && other->mixture) {
+			return false;
+		}
+	}
+	return !LIFE_MUTANT(T34_KEEP);
+}
+
+bool handover_keep(Vx__Config *config, Vx__Plex *plex)
+{
+	const Vx__Vol *vol = plex_volume(config, plex);
+
+	if (!handover_may_be_unchanged(config, plex) || volume_is_started(vol) ||
+	    !volume_is_clean(vol) || volume_whole(config, vol)->host_wait == NULL) {
+		return false;
+	}
+	for_each_plex_of (log, config, vol) {
+		if (plex_role(log) == PLEX_IS_LOG && plex_is_away(config, log) &&
+		    log->handover->number == plex->handover->number && !LIFE_MUTANT(T34_LOG)) {
+			plex_change(log, PLEX_PREPARE_LOG);
+		}
+	}
+	plex_change(plex, PLEX_MARK_CLEAN);
+	plex->handover->is_unchanged = true;
+	return true;
+}
+
 /* ---- all hosts leave (T31) ---- */
 
 static bool disk_is_seen_or_away(void *ctx, const char *diskid)
@@ -245,9 +330,8 @@ static bool disk_is_seen_or_away(void *ctx, const char *diskid)
 	const struct sight *sight = ctx;
 	const Vx__Dm *dm = config_dm_disk(sight->config, diskid);
 
-	return sight->is_seen(sight->ctx, diskid) ||
-	       (!dm->removed && dm->handover != NULL && dm->absence != NULL &&
-		dm->absence->end == 0);
+	return sight->is_seen(sight->ctx, diskid) || (!dm->removed && dm->handover != NULL &&
+						      dm->absence != NULL && dm->absence->end == 0);
 }
 
 void handover_restore_copies(Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid),
@@ -267,19 +351,36 @@ void handover_restore_copies(Vx__Config *config, bool (*is_seen)(void *ctx, cons
 
 /* ---- the end of these records ---- */
 
-void handover_follow(Vx__Config *config)
+static void plex_follow(const Vx__Config *before, Vx__Config *after, Vx__Plex *plex)
 {
-	for_each_plex (plex, config) {
-		if (plex->handover != NULL && plex->since == 0) {
-			proto_free(plex->handover);
-			plex->handover = NULL;
+	const Vx__Plex *old = config_plex_rid(before, plex->rid);
+	Vx__Vol *vol = plex_volume(after, plex);
+
+	if (plex_before_loss(before, plex) != NULL && plex_waits_for_host(before, old) &&
+	    plex->since == 0 && volume_is_clean(plex_volume(before, old)) &&
+	    !LIFE_MUTANT(T34_PROOF)) {
+		since_begin_equal(after, vol, plex);
+	}
+	plex->handover->is_unchanged &= plex_waits_for_host(after, plex);
+	if (plex->is_log ? !plex_is_iofail(plex) || old == NULL || old->len != plex->len
+			 : plex->since == 0 && !plex_waits_for_host(after, plex)) {
+		proto_free(plex->handover);
+		plex->handover = NULL;
+	}
+}
+
+void handover_follow(const Vx__Config *before, Vx__Config *after)
+{
+	for_each_plex (plex, after) {
+		if (plex->handover != NULL) {
+			plex_follow(before, after, plex);
 		}
 		if (plex->full_copy != NULL && (!plex_is_attaching(plex) || plex->since != 0)) {
 			proto_free(plex->full_copy);
 			plex->full_copy = NULL;
 		}
 	}
-	for_each_volume (vol, config) {
+	for_each_volume (vol, after) {
 		if (vol->host_wait != NULL && volume_is_started(vol)) {
 			proto_free(vol->host_wait);
 			vol->host_wait = NULL;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What the records keep when a host takes its disks away in order, or is late for a start: the
- * proofs for a fast resync, and the volumes that wait for it (LOCAL-DISKS.md T30 to T33). Pure.
+ * proofs for a fast resync, and the volumes that wait for it (LOCAL-DISKS.md T30 to T34). Pure.
  */
 #ifndef VX_VXCONFIGD_METADATA_HANDOVER_H
 #define VX_VXCONFIGD_METADATA_HANDOVER_H
@@ -9,7 +9,8 @@
 #include "vxconfigd/format/heartbeat.h"
 #include "vxconfigd/metadata/setback.h"
 
-/* What the master has read from the disks. Both functions return NULL for a disk that is missing. */
+/* What the master has read from the disks. Both functions return NULL for a disk that is missing.
+ */
 struct handover_disks {
 	setback_stamp_of *stamp_of;
 	const struct heartbeat_peers *(*peers_of)(void *ctx, const char *diskid);
@@ -45,7 +46,17 @@ void handover_restore_copies(Vx__Config *config, bool (*is_seen)(void *ctx, cons
 bool handover_volume_is_due(const Vx__Config *config, const Vx__Vol *vol,
 			    bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
 
-/* Drops the records whose reason has ended. */
-void handover_follow(Vx__Config *config);
+/* T32: detaches the missing plexes of such a volume, which is about to start. */
+void handover_start(Vx__Config *config, const Vx__Vol *vol,
+		    bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
+
+/* T34: returns true for a plex that has left, and lacks nothing unless the change maps say so. */
+bool handover_may_be_unchanged(const Vx__Config *config, const Vx__Plex *plex);
+
+/* T34: makes such a plex up to date again. Returns false unless its volume is CLEAN and waits. */
+bool handover_keep(Vx__Config *config, Vx__Plex *plex);
+
+/* Begins the generations that a waiting volume needs, and drops the records whose reason has ended. */
+void handover_follow(const Vx__Config *before, Vx__Config *after);
 
 #endif

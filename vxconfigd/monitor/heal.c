@@ -126,7 +126,8 @@ static void disks_refresh(struct heal_group *heal, const struct group *group, ui
 			disk->history = old->history;
 			disk->backoff_logged = old->backoff_logged;
 		}
-		if (dm->handover != NULL && (old == NULL || old->handover != dm->handover->number)) {
+		if (dm->handover != NULL &&
+		    (old == NULL || old->handover != dm->handover->number)) {
 			disk->history.reattaches = 0; /* T30: the last reattach has lasted. */
 		}
 		disk->handover = dm->handover != NULL ? dm->handover->number : 0;
@@ -193,7 +194,8 @@ static bool repair_is_due(const struct heal_group *heal)
 	return false;
 }
 
-/* T32. A start that was refused is repeated when the configuration has changed, or after a while. */
+/* T32. A start that was refused is repeated when the configuration has changed, or after a while.
+ */
 static void volumes_start_waiting(struct heal_group *heal, const struct group *group)
 {
 	const Vx__Config *config = group->config;

@@ -135,7 +135,8 @@ static void beat_notice_late(struct heartbeat_disk *disk)
 	}
 }
 
-/* T33: each disk lists the exported disks that follow it, so the lists together cover a large group. */
+/* T33: each disk lists the exported disks that follow it, so the lists together cover a large
+ * group. */
 static void peers_list(const struct heartbeat_list *list, const Vx__Config *config, size_t index,
 		       struct heartbeat_peers *out_peers)
 {

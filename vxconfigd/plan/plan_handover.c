@@ -4,6 +4,7 @@
 
 #include "base/errors.h"
 #include "base/mutant.h"
+#include "base/proto.h"
 #include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/plan/plan.h"
@@ -36,23 +37,29 @@ int plan_hand_over(const Vx__Config *config, const struct plan_env *env, const c
 			plan_quiesce(&work, vol->rid);
 		}
 	}
-	return plan_automatic_end(&work, handover_begin(work.after, host, disk_is_accessible, &work),
-				  out_plan);
+	return plan_automatic_end(
+		&work, handover_begin(work.after, host, disk_is_accessible, &work), out_plan);
 }
 
-static bool volume_has_unlogged_mirrors(const Vx__Config *config, const Vx__Vol *vol)
+/* V26: without a log, only a CLEAN volume is spared a recovery. T34 needs a stopped one too. */
+static bool volume_stops_before_close(const Vx__Config *config, const Vx__Vol *vol)
 {
 	for_each_part (part, config, vol) {
 		const struct plex_counts plexes = volume_plexes(config, part);
 
-		if (plexes.current > 1 && plexes.logs_valid == 0) {
-			return !LIFE_MUTANT(T31_UNLOGGED);
+		if (plexes.current > 1 && plexes.logs_valid == 0 && !LIFE_MUTANT(T31_UNLOGGED)) {
+			return true;
+		}
+		for_each_plex_of (plex, config, part) {
+			if (handover_may_be_unchanged(config, plex)) {
+				return true;
+			}
 		}
 	}
 	return false;
 }
 
-int plan_stop_unlogged(const Vx__Config *config, const struct plan_env *env, bool is_forced,
+int plan_before_close(const Vx__Config *config, const struct plan_env *env, bool is_forced,
 		       struct plan **out_plan)
 {
 	struct plan_work work = plan_automatic_begin(config, env);
@@ -60,11 +67,29 @@ int plan_stop_unlogged(const Vx__Config *config, const struct plan_env *env, boo
 	work.flags.force = is_forced;
 	for_each_volume (vol, work.after) {
 		if (vol->upper_rid == 0 && volume_is_started(vol) &&
-		    volume_has_unlogged_mirrors(work.after, vol)) {
+		    volume_stops_before_close(work.after, vol)) {
 			volume_stop_until_return(&work, vol);
 		}
 	}
 	return plan_automatic_end(&work, work.plan->quiesce_count > 0, out_plan);
+}
+
+/* The master reads the change maps before the commit, and aborts if they show a change. */
+int plan_keep_unchanged(const Vx__Config *config, uint64_t plex_rid, struct plan **out_plan)
+{
+	const Vx__Plex *plex = config_plex_rid(config, plex_rid);
+	Vx__Config *after = proto_clone(config);
+	const bool is_fit = plex != NULL && handover_keep(after, config_plex_rid(after, plex_rid));
+
+	if (is_fit) {
+		struct plan *plan = *out_plan = plan_of_change(config, after);
+
+		plan->format_log[plan->format_log_count++] = (struct plan_log){
+			.vol_rid = plex->vol_rid, .unchanged_since = plex->since
+		};
+	}
+	proto_free(after);
+	return is_fit ? 0 : -VX_E_STALE;
 }
 
 /* A close is a deport that leaves the labels with the cluster. */

@@ -14,9 +14,11 @@
 
 bool share_allows(const Vx__Request *request)
 {
-	if (internal_verb(request) == INTERNAL_HANDOVER || internal_verb(request) == INTERNAL_CLOSE ||
-	    internal_verb(request) == INTERNAL_STOP_UNLOGGED) {
+	if (internal_verb(request) == INTERNAL_HANDOVER || internal_verb(request) == INTERNAL_CLOSE) {
 		return false; /* They write labels. */
+	}
+	if (internal_verb(request) == INTERNAL_BEFORE_CLOSE || internal_verb(request) == INTERNAL_UNCHANGED) {
+		return false; /* Their refusal is no rare event, and would cost the others their turn. */
 	}
 	if (request_flags(request).dry_run || internal_verb(request) == INTERNAL_GROUP_MOVE) {
 		return false;

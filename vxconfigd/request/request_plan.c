@@ -262,8 +262,8 @@ static int request_plan_healing(struct request *req, enum internal_verb verb, co
 	     verb == INTERNAL_HANDOVER ? plan_hand_over(request_base(req), &env,
 							cview_name(&req->configd->cluster, (uint32_t)operand),
 							request_flags(req->request).force, out_plan) :
-	     verb == INTERNAL_STOP_UNLOGGED ?
-		     plan_stop_unlogged(request_base(req), &env, request_flags(req->request).force, out_plan) :
+	     verb == INTERNAL_BEFORE_CLOSE ?
+		     plan_before_close(request_base(req), &env, request_flags(req->request).force, out_plan) :
 	     verb == INTERNAL_START  ? plan_start_waiting(request_base(req), &env, out_plan) :
 	     verb == INTERNAL_MAPS   ? plan_maps_convert(request_base(req), &env, out_plan) :
 				       req->configd->ops->plan_healing(req->group, verb, request_base(req), &env, out_plan);
@@ -380,12 +380,15 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		rc = plan_unreadable(request_base(req), rid[0], (struct sector_range){ rid[1], rid[1] + rid[2] },
 				     verb == INTERNAL_UNREADABLE, &plan);
 		break;
+	case INTERNAL_UNCHANGED:
+		rc = plan_keep_unchanged(request_base(req), rid[0], &plan);
+		break;
 	case INTERNAL_CLOSE:
 		rc = plan_close(request_base(req), &plan);
 		break;
 	case INTERNAL_HANDOVER:
 	case INTERNAL_START:
-	case INTERNAL_STOP_UNLOGGED:
+	case INTERNAL_BEFORE_CLOSE:
 	case INTERNAL_FINISH:
 	case INTERNAL_MAPS:
 	case INTERNAL_MARK:

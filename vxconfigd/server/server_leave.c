@@ -6,6 +6,7 @@
  *
  * The operands of the question are those of base/ipc/leave_words.h.
  */
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,6 +24,7 @@
 #include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/leaving.h"
+#include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"
 
@@ -34,7 +36,7 @@ struct question {
 	uint32_t nodeid;
 	char node[VX_NODENAME_MAX + 1];
 	const Vx__Request *request;
-	bool is_probe;		  /* The node only wants to know, and still runs its applications. */
+	bool is_probe; /* The node only wants to know, and still runs its applications. */
 	const Vx__Reply *reports; /* of all members */
 	Vx__Reply *reply;
 };
@@ -162,21 +164,33 @@ static void transaction_on_ended(void *ctx, const Vx__Reply *reply)
 {
 	struct leaves *leaves = ctx;
 
+	(void)reply;
 	leaves->transactions--;
-	leaves->has_failed |= reply->exit_code != 0;
+	leaves->progress_ms = clock_ms();
+	if (clock_ms() < leaves->permit.until_ms) {
+		leaves->permit.until_ms = clock_ms() + VX_LEAVE_PERMIT_MS;
+	}
 }
 
+static void handover_on_ended(void *ctx, const Vx__Reply *reply)
+{
+	((struct leaves *)ctx)->has_failed |= reply->exit_code != 0;
+	transaction_on_ended(ctx, reply);
+}
+
+/* The transaction is about the plex, or with NULL about the node that has asked. */
 static void transaction_begin(const struct question *question, const struct group *group,
-			      enum internal_verb verb)
+			      enum internal_verb verb, const Vx__Plex *plex)
 {
 	struct configd *configd = question->configd;
 	struct leaves *leaves = &configd->server->leaves;
 	Vx__Request request = VX__REQUEST__INIT;
 	char number[24], *operand[] = { number }, line[VX_REASON_MAX];
 
-	snprintf(number, sizeof(number), "%u", question->nodeid);
-	snprintf(line, sizeof(line), "%s %s of disk group %s for node %s", CONFIGD_NAME,
-		 internal_verb_name(verb), group->name, question->node);
+	snprintf(number, sizeof(number), "%" PRIu64, plex != NULL ? plex->rid : question->nodeid);
+	snprintf(line, sizeof(line), "%s %s of disk group %s for %s %s", CONFIGD_NAME,
+		 internal_verb_name(verb), group->name, plex != NULL ? "plex" : "node",
+		 plex != NULL ? plex->name : question->node);
 	request.tool = CONFIGD_NAME;
 	request.verb = (char *)internal_verb_name(verb);
 	request.group = (char *)group->dgid;
@@ -186,8 +200,23 @@ static void transaction_begin(const struct question *question, const struct grou
 	request.node = configd->cluster.node;
 	request.command_line = line;
 	leaves->transactions++;
-	leaves->begun_ms = clock_ms();
-	server_change_internal(configd, &request, transaction_on_ended, leaves);
+	leaves->progress_ms = clock_ms();
+	server_change_internal(configd, &request,
+			       verb == INTERNAL_HANDOVER ? handover_on_ended : transaction_on_ended,
+			       leaves);
+}
+
+/* T34: these follow the transaction that stops volumes, and have nothing to do for the others. */
+static void transactions_keep_mirrors(const struct question *question, const struct group *group)
+{
+	Vx__Config *config = proto_clone(group->config); /* A transaction may end at once. */
+
+	for_each_plex (plex, config) {
+		if (handover_may_be_unchanged(config, plex)) {
+			transaction_begin(question, group, INTERNAL_UNCHANGED, plex);
+		}
+	}
+	proto_free(config);
 }
 
 static bool group_can_hand_over(const struct group *group)
@@ -203,7 +232,8 @@ static bool group_can_close(const struct group *group)
 	       !dg_name_is_temporary(group->config->dg) && !LIFE_MUTANT(T31_CLOSE);
 }
 
-/* Returns the number of groups that are fit, and begins the transaction in each unless it is none. */
+/* Returns the number of groups that are fit, and begins the transaction in each unless it is none.
+ */
 static size_t transactions_begin(const struct question *question,
 				 bool (*is_fit)(const struct group *group), enum internal_verb verb)
 {
@@ -214,7 +244,10 @@ static size_t transactions_begin(const struct question *question,
 	{
 		count += is_fit(group);
 		if (is_fit(group) && verb != INTERNAL_NONE) {
-			transaction_begin(question, group, verb);
+			transaction_begin(question, group, verb, NULL);
+		}
+		if (is_fit(group) && (verb == INTERNAL_HANDOVER || verb == INTERNAL_BEFORE_CLOSE)) {
+			transactions_keep_mirrors(question, group);
 		}
 	}
 	return count;
@@ -225,7 +258,7 @@ static bool check_transactions(struct question *question)
 {
 	const struct leaves *leaves = &question->configd->server->leaves;
 	const bool waits =
-		leaves->transactions > 0 && clock_ms() - leaves->begun_ms < VX_LEAVE_UNANSWERED_MS;
+		leaves->transactions > 0 && clock_ms() - leaves->progress_ms < VX_LEAVE_UNANSWERED_MS;
 
 	if (waits) {
 		say(question, "the master records the leave");
@@ -251,15 +284,17 @@ static const struct leave_request *request_note(const struct question *question,
 	struct leave_request *request = &question->configd->server->leaves.request[member->nid];
 
 	if (!request_is_current(question->configd, member)) {
-		*request = (struct leave_request){ .nodeid = member->nodeid,
-						   .epoch = cview_epoch(&question->configd->cluster),
-						   .first_ms = clock_ms() };
+		*request =
+			(struct leave_request){ .nodeid = member->nodeid,
+						.epoch = cview_epoch(&question->configd->cluster),
+						.first_ms = clock_ms() };
 	}
 	request->last_ms = clock_ms();
 	return request;
 }
 
-/* Returns a member that has not asked, or still has a volume of a group with hosts open; or NULL. */
+/* Returns a member that has not asked, or still has a volume of a group with hosts open; or NULL.
+ */
 static const char *member_not_ready(const struct question *question)
 {
 	const Vx__View *view = question->configd->cluster.view;
@@ -296,7 +331,7 @@ static void check_joint_stop(struct question *question, const struct leave_reque
 
 	if (member == NULL) {
 		leaves->close_epoch = cview_epoch(cluster);
-		(void)transactions_begin(question, group_can_close, INTERNAL_STOP_UNLOGGED);
+		(void)transactions_begin(question, group_can_close, INTERNAL_BEFORE_CLOSE);
 		(void)transactions_begin(question, group_can_close, INTERNAL_CLOSE);
 		say(question, "all nodes leave, and the master closes the disk groups");
 	} else if (operand_after(question, LEAVE_ALL_STOP) != NULL) {
@@ -348,7 +383,8 @@ static void judge_leave(struct question *question, const Vx__Member *member)
 {
 	struct configd *configd = question->configd;
 	const struct leave_request *request = request_note(question, member);
-	const uint32_t holder = permit_is_valid(configd) ? configd->server->leaves.permit.nodeid : 0;
+	const uint32_t holder =
+		permit_is_valid(configd) ? configd->server->leaves.permit.nodeid : 0;
 	const char *starting = operand_after(question, LEAVE_STARTING);
 	const bool needs_turns = !leaving_has_closed(configd) ||
 				 transactions_begin(question, group_has_hosts, INTERNAL_NONE) > 0;

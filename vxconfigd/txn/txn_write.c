@@ -58,7 +58,7 @@ static void txn_on_formatted(void *ctx, int error, const char *reason, const Vx_
 
 	(void)answer;
 	if (error != 0) {
-		snprintf(text, sizeof(text), "cannot write the log: %s", reason);
+		snprintf(text, sizeof(text), "%s%s", error == -VX_E_STALE ? "" : "cannot write the log: ", reason);
 		txn_format_end(ctx, error, text);
 		return;
 	}
@@ -132,7 +132,8 @@ static void txn_format_next(struct txn_format_job *format)
 
 	const struct txn_format_log *next = &format->log[format->next++];
 
-	txn_format_config(group->pending.after, next->log.vol_rid, &config);
+	log.unchanged_since = next->log.unchanged_since;
+	txn_format_config(log.unchanged_since != 0 ? group->config : group->pending.after, next->log.vol_rid, &config);
 	if (next->log.merge_rid != 0) {
 		txn_format_add_merged(group->config, next->log.merge_rid, &config);
 		log.merge_since = config_vol_rid(group->config, next->log.merge_rid)->origin_since;

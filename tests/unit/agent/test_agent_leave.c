@@ -7,12 +7,12 @@
 #include "base/timeouts.h"
 #include "tests/unit/lib/suite.h"
 
-#define PENDING(node, resource, type, operation)                                      \
+#define PENDING(node, resource, type, operation) \
 	"<node_state uname='" node "'><lrm><lrm_resources><lrm_resource id='" resource \
-	"' type='" type "'><lrm_rsc_op operation='" operation                         \
+	"' type='" type "'><lrm_rsc_op operation='" operation \
 	"' op-status='-1'/></lrm_resource></lrm_resources></lrm></node_state>"
-#define ACTION(node, resource, type, operation)                                               \
-	"<synapse><action_set><rsc_op operation='" operation "' on_node='" node               \
+#define ACTION(node, resource, type, operation) \
+	"<synapse><action_set><rsc_op operation='" operation "' on_node='" node \
 	"'><primitive id='" resource "' type='" type "'/></rsc_op></action_set></synapse>"
 #define FENCING "<synapse><action_set><crm_event operation='stonith'/></action_set></synapse>"
 #define STATUS(content) "<status>" PENDING("b", "vxclust", "vxclust", "stop") content "</status>"
@@ -54,8 +54,7 @@ START_TEST(a_stop_gives_way_to_work_that_cannot_begin)
 {
 	static const char *const graph[] = {
 		GRAPH(OWN_STOP ACTION("c", "fs", "Filesystem", "start")),
-		GRAPH(OWN_STOP ACTION("a", "vxclust", "vxclust", "start")),
-		GRAPH(OWN_STOP FENCING),
+		GRAPH(OWN_STOP ACTION("a", "vxclust", "vxclust", "start")), GRAPH(OWN_STOP FENCING),
 		"<transition_graph/>", /* The standby has been taken back. */
 	};
 	struct leave_watch watch = { .holds_up = false };

@@ -89,8 +89,8 @@ static void disk_fails(const char *name)
 
 static void host_leaves(char host)
 {
-	for (char number = '1'; number <= '2'; number++) {
-		const char name[] = { host, number, '\0' };
+	for (int number = '1'; number <= '2'; number++) {
+		const char name[] = { host, (char)number, '\0' };
 
 		disk_fails(name);
 		config_dm(s->config, name)->absence = PROTO_NEW(vx__absence, Vx__Absence);

@@ -127,7 +127,8 @@ static void add_nodes(struct json_object *model, const struct status_replies *re
 		json_add_bool(node, "silent",
 			      member && node_is_silent(replies->storage, info->nodeid));
 		for (size_t k = 0;
-		     member && replies->storage != NULL && k < replies->storage->n_leave_wait; k++) {
+		     member && replies->storage != NULL && k < replies->storage->n_leave_wait;
+		     k++) {
 			if (replies->storage->leave_wait[k]->nodeid == info->nodeid) {
 				json_add_text(node, "leave_waits_for",
 					      replies->storage->leave_wait[k]->reason);

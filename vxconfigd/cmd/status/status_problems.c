@@ -444,7 +444,8 @@ static void judge_placement(struct judge *judge, const struct json_object *volum
 		"All mirrors of volume %s/%s depend on %s.", group, name,
 		fact_text(volume, "common_domain"));
 	remedy(judge,
-	       "With free space elsewhere: vxassist -g %s mirror %s && vxassist -g %s remove mirror "
+	       "With free space elsewhere: vxassist -g %s mirror %s && vxassist -g %s remove "
+	       "mirror "
 	       "%s",
 	       group, name, group, name);
 }

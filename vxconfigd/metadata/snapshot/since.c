@@ -65,9 +65,9 @@ static void since_begin(Vx__Config *config, Vx__Vol *vol, Vx__Plex *plex)
 	plex->since = vol->since;
 }
 
-void since_begin_stopped(Vx__Config *config, Vx__Vol *vol, Vx__Plex *plex)
+void since_begin_equal(Vx__Config *config, Vx__Vol *vol, Vx__Plex *plex)
 {
-	if (volume_is_clean(vol) && vol->zeroing == 0 && volume_has_maps(config, vol)) {
+	if (vol->zeroing == 0 && volume_has_maps(config, vol)) {
 		since_begin(config, vol, plex);
 	}
 }

@@ -21,7 +21,7 @@ enum redundancy_state {
 /* A layered volume has the figures of its worst subvolume. */
 struct redundancy {
 	enum redundancy_state state;
-	struct plex_counts plexes; /* only the lasting mirrors and logs */
+	struct plex_counts plexes;   /* only the lasting mirrors and logs */
 	struct common_domain common; /* V195 */
 };
 

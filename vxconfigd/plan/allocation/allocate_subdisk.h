@@ -14,7 +14,8 @@ struct allocate_subdisk {
 
 /*
  * Takes the least leeway that has room (V192). Prefers one piece to several; a log always gets one.
- * Returns 0 and the extents in order (free() them), or -VX_E_NOSPACE with a text in out_reason (VX_REASON_MAX).
+ * Returns 0 and the extents in order (free() them), or -VX_E_NOSPACE with a text in out_reason
+ * (VX_REASON_MAX).
  */
 int allocate_subdisk(const Vx__Config *config, const struct allocate_subdisk *want,
 		     struct allocate_column *out_place, char *out_reason);

@@ -195,7 +195,8 @@ int plan_relayout_give_way(struct plan_work *work, Vx__Vol *vol, const Vx__Plex 
 
 	if (target == NULL || target == plex || target->relayout_of == plex->rid || plex->is_log ||
 	    config_plex_rid(work->before, plex->rid)->vol_rid != 0 ||
-	    !plexes_fail_together(work->after, plex, target, domain_rule_of(work->after, vol).tag)) {
+	    !plexes_fail_together(work->after, plex, target,
+				  domain_rule_of(work->after, vol).tag)) {
 		return 0;
 	}
 	plan_warn(work,

@@ -6,6 +6,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_stopped.h"
@@ -120,6 +121,11 @@ static void start_warn_stale(struct plan_work *work, const Vx__Vol *vol)
 	}
 }
 
+static bool disk_is_accessible(void *ctx, const char *diskid)
+{
+	return plan_disk_by_id(ctx, diskid) != NULL;
+}
+
 static int start_one(struct plan_work *work, Vx__Vol *vol)
 {
 	int error = plan_start_check(work, vol);
@@ -127,6 +133,7 @@ static int start_one(struct plan_work *work, Vx__Vol *vol)
 	if (error != 0) {
 		return error;
 	}
+	handover_start(work->after, vol, disk_is_accessible, work);
 	start_warn_stale(work, vol);
 	return plan_start_one(work, vol);
 }

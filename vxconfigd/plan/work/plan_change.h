@@ -42,6 +42,7 @@ struct plan {
 		bool fold;
 		uint64_t merge_rid; /* not 0: the log only gains the FastResync map of this volume (V85) */
 		uint64_t dirty_len; /* so much at the end of the volume needs recovery (V162) */
+		uint64_t unchanged_since; /* not 0: the maps must only show no change from that generation on (T34) */
 	} format_log[VX_VOLUMES_MAX];
 	size_t format_log_count;
 	bool format_dirty; /* new ones have every region marked (mirrors are not yet equal) */
