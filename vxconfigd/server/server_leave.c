@@ -293,15 +293,29 @@ static const struct leave_request *request_note(const struct question *question,
 	return request;
 }
 
-/* Returns a member that has not asked, or still has a volume of a group with hosts open; or NULL.
- */
+/* A stop that has been taken back asks no more. So only a question after the others' first counts. */
+static bool member_wants_to_leave(const struct configd *configd, const Vx__Member *member)
+{
+	const Vx__View *view = configd->cluster.view;
+	const struct leave_request *request = configd->server->leaves.request;
+
+	for (size_t i = 0; i < view->n_member; i++) {
+		if (view->member[i] != member && request_is_current(configd, view->member[i]) &&
+		    request[member->nid].last_ms <= request[view->member[i]->nid].first_ms) {
+			return false;
+		}
+	}
+	return request_is_current(configd, member);
+}
+
+/* Returns a member that has not asked, or still has a volume of a group with hosts open; or NULL. */
 static const char *member_not_ready(const struct question *question)
 {
 	const Vx__View *view = question->configd->cluster.view;
 	const struct group *group = NULL;
 
 	for (size_t i = 0; i < view->n_member; i++) {
-		if (!request_is_current(question->configd, view->member[i])) {
+		if (!member_wants_to_leave(question->configd, view->member[i])) {
 			return view->member[i]->name;
 		}
 	}

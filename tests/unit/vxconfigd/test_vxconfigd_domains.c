@@ -56,6 +56,7 @@ static void copies_end(const char *volume)
 {
 	const Vx__Vol *vol = sample_vol(s, volume);
 	uint64_t attach[VX_PLEXES_MAX];
+	char reason[VX_REASON_MAX];
 	struct plan *plan = NULL;
 	size_t count = 0;
 
@@ -64,7 +65,9 @@ static void copies_end(const char *volume)
 			attach[count++] = plex->attach;
 		}
 	}
-	sample_apply_planned(s, plan_synced(s->config, vol->rid, attach, count, &plan), &plan);
+	ck_assert_int_eq(plan_synced(s->config, vol->rid, attach, count, &plan), 0);
+	ck_assert_msg(config_apply(s->config, plan->delta, reason) == 0, "%s", reason);
+	plan_free(plan);
 }
 
 static void plex_fails(const Vx__Plex *plex)
@@ -204,7 +207,8 @@ START_TEST(a_mirror_grows_on_its_host_then_on_a_free_one_then_anywhere)
 	sample_do(s, "vxassist -g data remove volume v");
 	make_mirrored_later();
 	only_two_hosts();
-	warns("vxassist -g data growto v 1050m", COMMON "host b");
+	sample_do(s, "vxassist -g data make more 500m a1");
+	warns("vxassist -g data growto v 800m", COMMON "host b");
 }
 END_TEST
 
@@ -212,7 +216,7 @@ START_TEST(a_subdisk_moves_in_the_same_order)
 {
 	make_mirrored_later();
 	sample_do(s, "vxassist -g data make fill 500m b2");
-	is_silent("vxevac -g data b1");
+	is_silent("vxevac evac -g data b1");
 	copies_end("v");
 	ck_assert_str_eq(space_disks(s, "v-02"), "b2");
 	is_silent("vxassist -g data move v !b1 !b2");
@@ -232,9 +236,16 @@ END_TEST
 
 START_TEST(a_relayout_that_joins_the_hosts_warns_at_its_start)
 {
+	static struct sample_words words;
+	Vx__Reply *reply = PROTO_NEW(vx__reply, Vx__Reply);
+	struct plan *plan = NULL;
+
 	make_mirrored_later();
-	sample_do(s, "vxassist -g data relayout v layout=mirror-stripe ncol=3");
-	ck_assert_msg(strstr(s->last_line, COMMON) != NULL, "%s", s->last_line);
+	sample_split(&words, "vxassist -g data relayout v layout=mirror-stripe ncol=3");
+	ck_assert_int_eq(plan_make(s->config, &words.request, &s->env, &plan, reply), 0);
+	ck_assert_msg(strstr(reply->line[0], COMMON) != NULL, "%s", reply->line[0]);
+	plan_free(plan);
+	proto_free(reply);
 }
 END_TEST
 
@@ -293,7 +304,7 @@ START_TEST(the_shared_disks_are_one_more_domain_that_no_host_takes)
 	ck_assert_int_eq(redundancy_of("v"), REDUNDANCY_FULL);
 	disk_fails("a2");
 	relocate_from("a2");
-	ck_assert_str_eq(mirrors_of("v"), "a b");
+	ck_assert_str_eq(mirrors_of("v"), "b a");
 }
 END_TEST
 

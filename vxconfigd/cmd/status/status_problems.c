@@ -469,7 +469,13 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 	if (!fact_is(volume, "parent", "")) {
 		return;
 	}
-	if (fact_is(volume, "state", "failed") && fact_text(volume, "waits_for")[0] != '\0') {
+	if (fact_text(volume, "awaited_host")[0] != '\0') {
+		problem(judge, CRITICAL, "volume.waiting", volume,
+			"Volume %s/%s is stopped, because host %s is away with its data.", group,
+			name, fact_text(volume, "awaited_host"));
+		remedy(judge, "Bring node %s back; the volume then starts by itself",
+		       fact_text(volume, "awaited_host"));
+	} else if (fact_is(volume, "state", "failed") && fact_text(volume, "waits_for")[0] != '\0') {
 		problem(judge, CRITICAL, "volume.failed", volume,
 			"Volume %s/%s cannot be read, because its restore needs volume %s.", group,
 			name, fact_text(volume, "waits_for"));

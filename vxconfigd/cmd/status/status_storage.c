@@ -418,6 +418,27 @@ static void add_common_domains(const struct storage *storage)
 	free(list);
 }
 
+/* T32: names a host that is away with an up-to-date plex of a waiting volume. */
+static void add_awaited_hosts(const struct storage *storage)
+{
+	const Vx__Config *config = storage->config;
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		if (config->vol[i]->host_wait == NULL) {
+			continue;
+		}
+		for_each_part (part, config, config->vol[i]) {
+			for_each_plex_of (plex, config, part) {
+				const Vx__Dm *dm = plex_away_disk(config, plex);
+
+				if (dm != NULL && plex_is_current(part, plex)) {
+					json_add_text(storage->volume[i], "awaited_host", dm->host);
+				}
+			}
+		}
+	}
+}
+
 static void count_down(struct json_object *volume, const char *key)
 {
 	int64_t count = fact_number(volume, key);
@@ -501,6 +522,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	}
 	add_availability(&storage);
 	add_common_domains(&storage);
+	add_awaited_hosts(&storage);
 	discount_undetached(&storage);
 	add_local_state(&storage, io);
 	for (size_t i = 0; i < config->n_dm; i++) {

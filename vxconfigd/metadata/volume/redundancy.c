@@ -55,7 +55,15 @@ struct redundancy *redundancy_of_volumes(const Vx__Config *config)
 
 		if (index < config->n_vol && !config->vol[index]->layered &&
 		    plex_adds_redundancy(plex)) {
-			plex_counts_add(&list[index].plexes, config->vol[index], plex);
+			struct plex_counts *counts = &list[index].plexes;
+			const unsigned int current = counts->mirrors_current;
+
+			plex_counts_add(counts, config->vol[index], plex);
+			/* T32: a stopped volume keeps the plexes of a host that is away. */
+			if (config->dg->fss && volume_is_stopped(config->vol[index]) &&
+			    plex_away_disk(config, plex) != NULL) {
+				counts->mirrors_current = current;
+			}
 		}
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
