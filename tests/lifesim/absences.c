@@ -204,6 +204,17 @@ static bool volume_was_in_sync(const Vx__Vol *vol, const struct volconf *conf)
 	       vol->verify == 0 && vol->blank == 0 && vol->len * VX_SECTOR == conf->length;
 }
 
+/* V49: mirrors without a log are trusted only if all disks of the group are there. */
+static bool needs_missing_disk(const Vx__Config *config, const struct volconf *conf)
+{
+	bool has_removed = false;
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		has_removed |= config->dm[i]->removed;
+	}
+	return has_removed && conf->logs == 0;
+}
+
 /* A write that has failed for want of its mirrors leaves its region to be recovered. */
 static void recovery_check(const struct volconf *conf, uint64_t region)
 {
@@ -211,7 +222,8 @@ static void recovery_check(const struct volconf *conf, uint64_t region)
 	const Vx__Config *before = restarts_undisturbed(&began_us);
 
 	if (before != NULL && volume_was_in_sync(config_vol_rid(before, conf->rid), conf) &&
-	    writes_of(conf->rid)->last_us[region] < began_us) {
+	    writes_of(conf->rid)->last_us[region] < began_us &&
+	    !exempts(COPY_WITHOUT_LOG, needs_missing_disk(before, conf))) {
 		world_fail("RESYNC an orderly stop is followed by the recovery of region %u of %s",
 			   (unsigned int)region, conf->name);
 	}

@@ -292,6 +292,8 @@ static void cluster_on_message(void *ctx, const Vx__Ipc *msg)
 		if (msg->registered->state == VX__NODE_STATE__NODE_OUT &&
 		    cluster->leave == LEAVE_LEFT) {
 			cluster->leave = LEAVE_NONE; /* the next membership may begin */
+			/* Another node's leave may have brought a view since. V188 must not judge by it. */
+			cluster_set_view(cluster, NULL);
 		}
 	} else if (msg->body_case == VX__IPC__BODY_RING_TIMING) {
 		cluster_on_ring_timing(cluster, msg->ring_timing);

@@ -117,6 +117,7 @@ static Vx__Plex *plex_add(struct plan_work *work, const Vx__Vol *vol, uint32_t c
 	plex->columns = columns;
 	plex->stripe_width = stripe_width;
 	plex->len = len;
+	plex->attach = work->after->next_rid++; /* D25: its old subdisks are up to date now. */
 	plex_change(plex, PLEX_ACTIVATE);
 	return plex;
 }
