@@ -14,11 +14,26 @@
 
 /* ---- closed groups (T31) ---- */
 
+static void closed_on_time(void *ctx);
+
+static void closed_wait(struct configd *configd)
+{
+	struct leaving *leaving = &configd->group_context->leaving;
+
+	leaving->members = configd->cluster.view != NULL ? configd->cluster.view->n_member : 0;
+	loop_timer_set(configd->loop, &leaving->timer,
+		       VX_LEAVE_PERMIT_MS + clust_stall_ms(configd->clust), closed_on_time,
+		       configd);
+}
+
 static void closed_on_time(void *ctx)
 {
 	struct configd *configd = ctx;
+	const Vx__View *view = configd->cluster.view;
 
-	if (!configd->leaving) {
+	if (view != NULL && view->n_member < configd->group_context->leaving.members) {
+		closed_wait(configd); /* The members are still leaving, one after the other. */
+	} else if (!configd->leaving) {
 		leaving_forget_closed(configd);
 		clust_ask_view(configd->clust, "the disk groups were closed, but this node stays");
 	}
@@ -31,9 +46,7 @@ void leaving_keep_closed(struct configd *configd, const char *dgid)
 	if (leaving->closed_count < VX_GROUPS_MAX && !LIFE_MUTANT(T31_CLOSED)) {
 		snprintf(leaving->closed[leaving->closed_count++], DISK_ID_SIZE, "%s", dgid);
 	}
-	loop_timer_set(configd->loop, &leaving->timer,
-		       VX_LEAVE_PERMIT_MS + clust_stall_ms(configd->clust), closed_on_time,
-		       configd);
+	closed_wait(configd);
 }
 
 bool leaving_keeps_closed(struct configd *configd, const char *dgid)

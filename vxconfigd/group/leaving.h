@@ -9,6 +9,7 @@ struct leaving {
 	char closed[VX_GROUPS_MAX][DISK_ID_SIZE];
 	size_t closed_count;
 	struct loop_timer timer;
+	size_t members; /* when the timer was set */
 	struct leaving_wait {
 		uint32_t nodeid;
 		uint64_t until_ms;
@@ -18,7 +19,7 @@ struct leaving {
 
 /*
  * T31: the group was closed because all members leave. This node leaves it alone in the next views,
- * until it has left, has stayed for VX_LEAVE_PERMIT_MS, or another node wants the group.
+ * until it has left, no member has left for VX_LEAVE_PERMIT_MS, or another node wants the group.
  */
 void leaving_keep_closed(struct configd *configd, const char *dgid);
 bool leaving_keeps_closed(struct configd *configd, const char *dgid);

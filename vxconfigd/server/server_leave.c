@@ -308,13 +308,17 @@ static bool member_wants_to_leave(const struct configd *configd, const Vx__Membe
 	return request_is_current(configd, member);
 }
 
-/* Returns a member that has not asked, or still has a volume of a group with hosts open; or NULL. */
+/*
+ * Returns a member that may stay, or still has a volume of a group with hosts open; or NULL.
+ * Under load Pacemaker runs one stop at a time, so its plan must count as the members' questions.
+ */
 static const char *member_not_ready(const struct question *question)
 {
 	const Vx__View *view = question->configd->cluster.view;
 	const struct group *group = NULL;
 
-	for (size_t i = 0; i < view->n_member; i++) {
+	for (size_t i = 0; i < view->n_member && operand_after(question, LEAVE_ALL_STOP) == NULL;
+	     i++) {
 		if (!member_wants_to_leave(question->configd, view->member[i])) {
 			return view->member[i]->name;
 		}

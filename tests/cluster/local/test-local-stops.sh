@@ -64,6 +64,7 @@ wait_for 30 "c still writes" writers_grow c
 
 writers_stop c
 lab autoboot off
+check "Pacemaker runs one action at a time, as it does under load" on c crm_attribute --name batch-limit --update 1
 check "all nodes stop together" pacemaker_stop a b c
 check "the group was closed" daemon_logged c vxconfigd "closed, because all nodes leave"
 check "b loses its local state" on b sh -c 'rm -r /var/lib/vxha && sync'
@@ -76,6 +77,7 @@ wait_for 150 "they are members" all_members a c
 wait_for 60 "the volume starts without b" on c test -b "/dev/vx/dsk/$GROUP/$VOLUME"
 check "the volume of b waits" not on c test -b "/dev/vx/dsk/$GROUP/solo"
 fencings=$(fenced_sum)
+check "Pacemaker runs actions side by side again" on c crm_attribute --name batch-limit --delete
 check "b boots" lab boot b
 wait_for 150 "all nodes are members" all_members
 wait_for 60 "b has exported its disk again, and its volume starts" on c test -b "/dev/vx/dsk/$GROUP/solo"
