@@ -38,8 +38,10 @@ struct leave_advice leave_watch_advise(const struct leave_watch *watch, const Vx
 {
 	const uint64_t held_ms = watch->seen_ms - watch->held_since_ms;
 	const char *starting = watch->transition.starting;
+	/* After Pacemaker's end Corosync is usually stopped too, and the disks go with it. */
+	const bool may_yield = !watch->transition.shuts_down || watch->transition.has_urgent_work;
 	struct leave_advice advice = { .all_stop = view->n_member > 1 && held_ms < VX_LEAVE_HELD_MS,
-				       .gives_way = held_ms >= VX_LEAVE_YIELD_MS };
+				       .gives_way = may_yield && held_ms >= VX_LEAVE_YIELD_MS };
 
 	while (starting[0] != '\0' && view_has_first(view, starting)) {
 		starting = text_list_next(starting);

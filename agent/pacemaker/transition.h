@@ -14,6 +14,8 @@ struct transition {
 	char starting[TRANSITION_NODES_SIZE], stopping[TRANSITION_NODES_SIZE];
 	bool wants_own_stop; /* The scheduler would stop vxclust on this node. */
 	bool has_work;	     /* It wants an action that has not begun, other than a stop here. */
+	bool has_urgent_work; /* Such an action fences, follows a failure, or starts vxclust. */
+	bool shuts_down;     /* Pacemaker ends on this node after the stop. */
 	bool is_busy;	     /* An action is running, other than a monitor or a stop of vxclust. */
 };
 

@@ -10,6 +10,7 @@
 #define GRAPH_BEGIN "<transition_graph"
 #define GRAPH_END "</transition_graph>"
 #define PENDING "-1"
+#define FAIL_COUNT "fail-count-"
 #define CHANGES "start stop promote demote migrate_to migrate_from reload reload-agent"
 
 static void nodes_add(char *list, const char *node)
@@ -40,6 +41,12 @@ static void status_read(const xmlNode *status, const char *self, struct transiti
 	{
 		const char *node = element_value(state, "uname");
 
+		FOR_EACH_ELEMENT(attribute, state, "nvpair")
+		{
+			transition->shuts_down |= strcmp(node, self) == 0 &&
+						  element_has(attribute, "name", "shutdown") &&
+						  !element_has(attribute, "value", "0");
+		}
 		FOR_EACH_ELEMENT(operation, state, "lrm_rsc_op")
 		{
 			const bool is_vxclust = element_has(operation->parent, "type", "vxclust");
@@ -78,6 +85,22 @@ static bool action_is_pending(const xmlNode *status, const xmlNode *action, cons
 	return false;
 }
 
+/* Pacemaker counts failures in node attributes such as fail-count-NAME#monitor_10000. */
+static bool resource_has_failed(const xmlNode *status, const char *resource)
+{
+	FOR_EACH_ELEMENT(attribute, status, "nvpair")
+	{
+		const char *name = element_value(attribute, "name");
+
+		if (strncmp(name, FAIL_COUNT, strlen(FAIL_COUNT)) == 0 &&
+		    text_list_find(resource, name + strlen(FAIL_COUNT),
+				   strcspn(name + strlen(FAIL_COUNT), "#")) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* The inputs of a synapse are elements rsc_op too, but have no primitive. */
 static void graph_read(const xmlNode *graph, const xmlNode *status, const char *self,
 		       struct transition *transition)
@@ -102,12 +125,18 @@ static void graph_read(const xmlNode *graph, const xmlNode *status, const char *
 		if (is_vxclust && !is_own) {
 			note_vxclust(transition, operation, node);
 		}
-		transition->has_work |=
-			!action_is_pending(status, action, element_value(resource, "id"));
+		if (!action_is_pending(status, action, element_value(resource, "id"))) {
+			transition->has_work = true;
+			transition->has_urgent_work |=
+				(is_vxclust && strcmp(operation, "start") == 0) ||
+				resource_has_failed(status, element_value(resource, "id"));
+		}
 	}
 	FOR_EACH_ELEMENT(event, graph, "crm_event")
 	{
-		transition->has_work |= element_has(event, "operation", "stonith");
+		if (element_has(event, "operation", "stonith")) {
+			transition->has_work = transition->has_urgent_work = true;
+		}
 	}
 }
 

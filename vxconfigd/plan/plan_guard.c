@@ -204,7 +204,11 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 	    !guard_allows(guard, PURPOSE_NO_COPY | PURPOSE_FAILING_DISKS)) {
 		return plan_say(work, GUARD_SOUND, was.healthy->name, vol->name, is.failing->name);
 	}
-	if (is.mirrors + is.attaching < was.mirrors &&
+	/* T32: a volume that has waited starts without the hosts that are still away. */
+	const bool ends_wait =
+		volume_whole(guard->before, old)->host_wait != NULL && volume_is_started(vol);
+
+	if (is.mirrors + is.attaching < was.mirrors && !ends_wait &&
 	    !guard_allows(guard, PURPOSE_FEWER_MIRRORS)) {
 		return plan_say(work, GUARD_MIRRORS, vol->name, is.mirrors + is.attaching,
 				was.mirrors, plan_group_name(work), vol->name);

@@ -17,6 +17,9 @@
 #define FENCING "<synapse><action_set><crm_event operation='stonith'/></action_set></synapse>"
 #define STATUS(content) "<status>" PENDING("b", "vxclust", "vxclust", "stop") content "</status>"
 #define OWN_STOP ACTION("b", "vxclust", "vxclust", "stop")
+#define ATTRIBUTE(node, name, value) \
+	"<node_state uname='" node "'><transient_attributes><instance_attributes><nvpair name='" name \
+	"' value='" value "'/></instance_attributes></transient_attributes></node_state>"
 #define GRAPH(content) "text before\n<transition_graph>" content "</transition_graph>\ntext after"
 
 static struct transition parsed(const char *status, const char *graph)
@@ -66,6 +69,22 @@ START_TEST(a_stop_gives_way_to_work_that_cannot_begin)
 }
 END_TEST
 
+START_TEST(a_shutdown_gives_way_only_to_urgent_work)
+{
+	static const char status[] = STATUS(ATTRIBUTE("b", "shutdown", "1798978694")
+						    ATTRIBUTE("c", "fail-count-db#monitor_10000", "1"));
+	static const char *const graph[] = {
+		GRAPH(OWN_STOP ACTION("c", "d", "Dummy", "start")),
+		GRAPH(OWN_STOP ACTION("c", "db", "pgsql", "start")),
+		GRAPH(OWN_STOP ACTION("a", "vxclust", "vxclust", "start")),
+		GRAPH(OWN_STOP FENCING),
+	};
+	struct leave_watch watch = { .holds_up = false };
+
+	ck_assert_int_eq(advice_after(&watch, parsed(status, graph[_i]), 60000).gives_way, _i > 0);
+}
+END_TEST
+
 START_TEST(a_stop_waits_for_a_node_that_is_starting)
 {
 	struct leave_watch watch = { .holds_up = false };
@@ -108,6 +127,7 @@ int main(void)
 
 	tcase_add_test(test, a_stop_that_holds_nothing_up_goes_on_waiting);
 	tcase_add_loop_test(test, a_stop_gives_way_to_work_that_cannot_begin, 0, 4);
+	tcase_add_loop_test(test, a_shutdown_gives_way_only_to_urgent_work, 0, 4);
 	tcase_add_test(test, a_stop_waits_for_a_node_that_is_starting);
 	tcase_add_test(test, a_stop_waits_for_the_other_stops_only_while_they_can_begin);
 	tcase_add_test(test, output_that_is_no_xml_is_no_answer);

@@ -177,7 +177,7 @@ static void judge_node(struct judge *judge, const struct json_object *node)
 	} else if (fact_text(node, "leave_waits_for")[0] != '\0') {
 		problem(judge, WARNING, "node.leaving", node, "Node %s waits to leave: %s.", name,
 			fact_text(node, "leave_waits_for"));
-		remedy(judge, "Leave %s running until it is out, or: pcs node unstandby %s", name,
+		remedy(judge, "Leave %s running until it is out; to end a standby: pcs node unstandby %s", name,
 		       name);
 	}
 }
