@@ -201,7 +201,7 @@ static void volumes_start_waiting(struct heal_group *heal, const struct group *g
 	const Vx__Config *config = group->config;
 
 	if ((clock_ms() < heal->start_ms && config->seq == heal->start_seq) ||
-	    server_host_is_leaving(heal->configd, NULL)) {
+	    server_host_is_leaving(heal->configd)) {
 		return;
 	}
 	for_each_volume (vol, config) {

@@ -210,7 +210,6 @@ static bool plex_may_reattach(const struct heal_pass *pass, const Vx__Config *co
 		const struct heal_entry *disk = heal_group_disk(pass->heal, diskid);
 
 		if (disk == NULL || reach_of(pass->paths, diskid) != REACH_ALL ||
-		    server_host_is_leaving(pass->heal->configd, subdisk_disk(config, sd)->host) ||
 		    !heal_may_reattach(&disk->history, clock_ms())) {
 			return false;
 		}
@@ -458,7 +457,8 @@ int heal_pass_plan(struct heal_pass *pass, enum internal_verb verb, const Vx__Co
 	if (verb == INTERNAL_PROOFS) {
 		return plan_record_proofs(config, pass->proof, pass->proof_count, out_plan);
 	}
-	if (pass->paths == NULL) {
+	/* T30: what a host got after its handover would have no proof. */
+	if (pass->paths == NULL || server_host_is_leaving(pass->heal->configd)) {
 		return -VX_E_STALE;
 	}
 	if (verb == INTERNAL_RELOCATE) {

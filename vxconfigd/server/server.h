@@ -84,9 +84,8 @@ bool server_group_known(const struct ask *ask, Vx__Reply *reply);
 /* Is there a record (volume: a volume) of that name in it, or in any group? */
 bool server_has_record(const struct ask *ask, const char *name, bool volume);
 /* server_leave.c */
-/* T30: returns true for the host that has handed over, and is expected to leave in this view.
- * NULL stands for any host. */
-bool server_host_is_leaving(struct configd *configd, const char *host);
+/* T30: returns true while a host has handed over, and is expected to leave in this view. */
+bool server_host_is_leaving(const struct configd *configd);
 /* server_disk.c */
 /* A change of a group has ended: vxdisk setup may wait for its disk. */
 void server_disk_look_again(struct configd *configd);

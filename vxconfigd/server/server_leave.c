@@ -361,7 +361,7 @@ static void check_joint_stop(struct question *question, const struct leave_reque
 
 /* ---- the answer ---- */
 
-static bool permit_is_valid(const struct configd *configd)
+bool server_host_is_leaving(const struct configd *configd)
 {
 	const struct leave_permit *permit = &configd->server->leaves.permit;
 
@@ -370,20 +370,12 @@ static bool permit_is_valid(const struct configd *configd)
 	       cview_member(configd->cluster.view, permit->nodeid) != NULL;
 }
 
-bool server_host_is_leaving(struct configd *configd, const char *host)
-{
-	const uint32_t nodeid = configd->server->leaves.permit.nodeid;
-
-	return permit_is_valid(configd) &&
-	       (host == NULL || strcmp(cview_name(&configd->cluster, nodeid), host) == 0);
-}
-
 /* One node leaves at a time, because each was judged with the disks of the others. */
 static void permit_grant(struct question *question)
 {
 	struct configd *configd = question->configd;
 	struct leave_permit *permit = &configd->server->leaves.permit;
-	const bool is_new = !permit_is_valid(configd) || permit->nodeid != question->nodeid;
+	const bool is_new = !server_host_is_leaving(configd) || permit->nodeid != question->nodeid;
 
 	*permit = (struct leave_permit){ question->nodeid, cview_epoch(&configd->cluster),
 					 clock_ms() + VX_LEAVE_PERMIT_MS,
@@ -402,7 +394,7 @@ static void judge_leave(struct question *question, const Vx__Member *member)
 	struct configd *configd = question->configd;
 	const struct leave_request *request = request_note(question, member);
 	const uint32_t holder =
-		permit_is_valid(configd) ? configd->server->leaves.permit.nodeid : 0;
+		server_host_is_leaving(configd) ? configd->server->leaves.permit.nodeid : 0;
 	const char *starting = operand_after(question, LEAVE_STARTING);
 	const bool needs_turns = !leaving_has_closed(configd) ||
 				 transactions_begin(question, group_has_hosts, INTERNAL_NONE) > 0;
