@@ -117,8 +117,8 @@ static void range_succeed(const struct access *range, uint32_t stamp, const uint
 /* The nodes find an outage together, and a detach needs the configuration copies. */
 static bool outage_is_mixed(const struct model_volume *volume, uint64_t began_us)
 {
-	const uint32_t of_nodes =
-		1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | 1u << FAULT_rename;
+	const uint32_t of_nodes = 1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon |
+				  1u << FAULT_rename | 1u << FAULT_link;
 	/* A request can wait for so long that a fault at its beginning is no longer recent. */
 	const uint64_t since_us = MIN(world.now_us - MIN(world.now_us, 2 * CALM_US),
 				      began_us - MIN(began_us, CALM_US));

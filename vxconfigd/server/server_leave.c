@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "base/conf/conf.h"
+#include "base/format/cow_size.h"
 #include "base/ipc/leave_words.h"
 #include "base/model/hosts.h"
 #include "base/model/own_name.h"
@@ -25,6 +26,7 @@
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/leaving.h"
 #include "vxconfigd/metadata/handover.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/context.h"
 #include "vxconfigd/server/relay.h"
 
@@ -111,6 +113,22 @@ static void check_own_opens(struct question *question)
 	}
 }
 
+/* Returns an open volume whose next write would invalidate the snapshot if that were gone; or NULL. */
+static const Vx__Vol *open_source(const struct question *question, const Vx__Config *config,
+				  const Vx__Vol *vol)
+{
+	/* During a restore the links may form a circle. */
+	for (size_t i = 0; i < config->n_vol && vol != NULL && vol->link != NULL &&
+			   link_is_valid(config, vol->link);
+	     i++) {
+		vol = config_vol_rid(config, vol->link->source_rid);
+		if (vol != NULL && other_user(question, config, vol) != NULL) {
+			return vol;
+		}
+	}
+	return NULL;
+}
+
 static void check_group(struct question *question, const Vx__Config *config)
 {
 	const char *group = config->dg->name, *host = question->node;
@@ -129,6 +147,9 @@ static void check_group(struct question *question, const Vx__Config *config)
 		if (!is_needed[i] || vol->upper_rid != 0) {
 			continue;
 		}
+
+		const Vx__Vol *source = open_source(question, config, vol);
+
 		if (host_is_being_relieved(config, is_missing, host, vol, reattaches)) {
 			say(question, "%s/%s is being resynchronized from this node", group,
 			    vol->name);
@@ -136,6 +157,9 @@ static void check_group(struct question *question, const Vx__Config *config)
 			say(question,
 			    "%s/%s is open on node %s, and has its last up-to-date mirror here",
 			    group, vol->name, other_user(question, config, vol));
+		} else if (source != NULL) {
+			say(question, "%s/%s is open on node %s, and its snapshot %s needs this node",
+			    group, source->name, other_user(question, config, source), vol->name);
 		}
 	}
 	free(is_needed);

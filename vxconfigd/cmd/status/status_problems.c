@@ -424,7 +424,10 @@ static void remedy_recover(struct judge *judge, const struct json_object *volume
 	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
 	const char *disk = volume_lost_disk(judge, volume);
 
-	if (disk != NULL) {
+	if (fact_text(volume, "absent_host")[0] != '\0') {
+		remedy(judge, "Bring node %s back; its mirror is then updated by itself",
+		       fact_text(volume, "absent_host"));
+	} else if (disk != NULL) {
 		remedy(judge, "Repair disk %s, then: vxrecover -g %s %s", disk, group, name);
 	} else {
 		remedy(judge, "vxrecover -g %s %s", group, name);
@@ -444,9 +447,8 @@ static void judge_placement(struct judge *judge, const struct json_object *volum
 		"All mirrors of volume %s/%s depend on %s.", group, name,
 		fact_text(volume, "common_domain"));
 	remedy(judge,
-	       "With free space elsewhere: vxassist -g %s mirror %s && vxassist -g %s remove "
-	       "mirror "
-	       "%s",
+	       "With free space elsewhere: vxassist -g %s mirror %s; when that copy has ended: "
+	       "vxassist -g %s remove mirror %s",
 	       group, name, group, name);
 }
 

@@ -418,23 +418,26 @@ static void add_common_domains(const struct storage *storage)
 	free(list);
 }
 
-/* T32: names a host that is away with an up-to-date plex of a waiting volume. */
-static void add_awaited_hosts(const struct storage *storage)
+/* Names a host that is away with a plex of the volume, and one that the volume waits for (T32). */
+static void add_absent_hosts(const struct storage *storage)
 {
 	const Vx__Config *config = storage->config;
 
-	for (size_t i = 0; i < config->n_vol; i++) {
-		if (config->vol[i]->host_wait == NULL) {
+	for_each_plex (plex, config) {
+		const Vx__Vol *part = config->dg->fss ? plex_volume(config, plex) : NULL;
+		const Vx__Dm *dm = part != NULL ? plex_away_disk(config, plex) : NULL;
+
+		if (dm == NULL || plex->detached_by_command) {
 			continue;
 		}
-		for_each_part (part, config, config->vol[i]) {
-			for_each_plex_of (plex, config, part) {
-				const Vx__Dm *dm = plex_away_disk(config, plex);
 
-				if (dm != NULL && plex_is_current(part, plex)) {
-					json_add_text(storage->volume[i], "awaited_host", dm->host);
-				}
-			}
+		const Vx__Vol *vol = volume_whole(config, part);
+		struct json_object *volume =
+			storage->volume[record_index(config, RECORD_VOL, vol->rid)];
+
+		json_add_text(volume, "absent_host", dm->host);
+		if (vol->host_wait != NULL && plex_is_current(part, plex)) {
+			json_add_text(volume, "awaited_host", dm->host);
 		}
 	}
 }
@@ -522,7 +525,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	}
 	add_availability(&storage);
 	add_common_domains(&storage);
-	add_awaited_hosts(&storage);
+	add_absent_hosts(&storage);
 	discount_undetached(&storage);
 	add_local_state(&storage, io);
 	for (size_t i = 0; i < config->n_dm; i++) {
