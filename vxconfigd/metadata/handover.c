@@ -144,8 +144,11 @@ bool handover_begin(Vx__Config *config, const char *host,
 
 		if ((old == NULL && !plex_waits_for_host(config, plex)) ||
 		    (plex->is_log && !plex_is_valid_log(old)) ||
-		    !plex_has_handed_over(config, plex, number)) {
+		    !plex_is_accessible(config, plex, is_seen, ctx)) {
 			continue;
+		}
+		for_each_subdisk_of (sd, config, plex) { /* It may lie on other hosts too. */
+			handover_set(&config_dm_rid(config, sd->dm_rid)->handover, number);
 		}
 		handover_set(&plex->handover, number);
 

@@ -168,17 +168,17 @@ static void losses_tell_plex(const Vx__Config *config, const Vx__Vol *vol, const
 		    config->dg->name, vol->name, plex->name, disks, config->dg->name, vol->name);
 }
 
-/* T30: returns the host that takes the plex away in order with this change, or NULL. */
-static const char *plex_leaving_host(const Vx__Config *before, const Vx__Config *after, const Vx__Plex *plex)
+/* T30: returns true if a host takes the plex away in order with this change. */
+static bool plex_is_handed_over(const Vx__Config *before, const Vx__Config *after, const Vx__Plex *plex)
 {
 	for_each_subdisk_of (sd, after, plex) {
 		const Vx__Dm *dm = subdisk_disk(after, sd);
 
 		if (dm->handover != NULL && dm->handover->number > before->next_rid) {
-			return dm->host;
+			return true;
 		}
 	}
-	return NULL;
+	return false;
 }
 
 static void losses_tell_plexes(const Vx__Config *before, const Vx__Config *after)
@@ -190,11 +190,9 @@ static void losses_tell_plexes(const Vx__Config *before, const Vx__Config *after
 
 		if (old != NULL && plex_takes_io(old) && index < after->n_vol &&
 		    plex->state == VX__PLEX_STATE__PLEX_IOFAIL && !plex_takes_io(plex)) {
-			const char *host = plex_leaving_host(before, after, plex);
-
-			if (host != NULL) {
-				log_notice("dg=%s vol=%s plex=%s is detached until host %s is back", after->dg->name,
-					   after->vol[index]->name, plex->name, host);
+			if (plex_is_handed_over(before, after, plex)) {
+				log_notice("dg=%s vol=%s plex=%s is detached until its host is back", after->dg->name,
+					   after->vol[index]->name, plex->name);
 			} else {
 				losses_tell_plex(after, after->vol[index], plex);
 			}
