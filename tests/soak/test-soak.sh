@@ -459,7 +459,10 @@ for day in $(seq "$DAYS"); do
 	maintenance
 	[ "$day" = 1 ] || trouble
 	failure
-	[ -z "$LOCAL" ] || full_copies_excuse
+	if [ -n "$LOCAL" ]; then
+		cluster_recovers # The write that the applications have waited for may have detached a mirror.
+		full_copies_excuse
+	fi
 	backups_make
 	backup_restore
 	audit

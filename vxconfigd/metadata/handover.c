@@ -55,7 +55,8 @@ static bool plex_waits_for_host(const Vx__Config *config, const Vx__Plex *plex)
 {
 	const Vx__Vol *vol = plex_volume(config, plex);
 
-	return vol != NULL && !volume_is_started(vol) && plex_is_current(vol, plex) &&
+	return vol != NULL && !volume_is_started(vol) &&
+	       (plex_is_current(vol, plex) || plex_is_valid_log(plex)) &&
 	       volume_whole(config, vol)->host_wait != NULL;
 }
 
@@ -143,7 +144,7 @@ bool handover_begin(Vx__Config *config, const char *host,
 		const Vx__Plex *old = plex_before_loss(before, plex);
 
 		if ((old == NULL && !plex_waits_for_host(config, plex)) ||
-		    (plex->is_log && !plex_is_valid_log(old)) ||
+		    (plex->is_log && !plex_is_valid_log(old ?: plex)) ||
 		    !plex_is_accessible(config, plex, is_seen, ctx)) {
 			continue;
 		}
@@ -360,13 +361,16 @@ static void plex_follow(const Vx__Config *before, Vx__Config *after, Vx__Plex *p
 	Vx__Vol *vol = plex_volume(after, plex);
 
 	if (plex_before_loss(before, plex) != NULL && plex_waits_for_host(before, old) &&
-	    plex->since == 0 && volume_is_clean(plex_volume(before, old)) &&
+	    !plex->is_log && plex->since == 0 && volume_is_clean(plex_volume(before, old)) &&
 	    !LIFE_MUTANT(T34_PROOF)) {
 		since_begin_equal(after, vol, plex);
 	}
 	plex->handover->is_unchanged &= plex_waits_for_host(after, plex);
-	if (plex->is_log ? !plex_is_iofail(plex) || old == NULL || old->len != plex->len
-			 : plex->since == 0 && !plex_waits_for_host(after, plex)) {
+
+	const bool is_needed = plex_waits_for_host(after, plex) ||
+			       (plex->is_log ? plex_is_iofail(plex) : plex->since != 0);
+
+	if (!is_needed || (plex->is_log && (old == NULL || old->len != plex->len))) {
 		proto_free(plex->handover);
 		plex->handover = NULL;
 	}

@@ -41,6 +41,12 @@ int plan_hand_over(const Vx__Config *config, const struct plan_env *env, const c
 		&work, handover_begin(work.after, host, disk_is_accessible, &work), out_plan);
 }
 
+/* While such a volume is stopped, a write to an origin would invalidate a snapshot. */
+static bool volume_keeps_old_data(const Vx__Vol *vol)
+{
+	return vol->store != NULL || vol->link != NULL;
+}
+
 /* V26: without a log, only a CLEAN volume is spared a recovery. T34 needs a stopped one too. */
 static bool volume_stops_before_close(const Vx__Config *config, const Vx__Vol *vol)
 {
@@ -66,7 +72,7 @@ int plan_before_close(const Vx__Config *config, const struct plan_env *env, bool
 
 	work.flags.force = is_forced;
 	for_each_volume (vol, work.after) {
-		if (vol->upper_rid == 0 && volume_is_started(vol) &&
+		if (vol->upper_rid == 0 && volume_is_started(vol) && !volume_keeps_old_data(vol) &&
 		    volume_stops_before_close(work.after, vol)) {
 			volume_stop_until_return(&work, vol);
 		}
@@ -128,10 +134,12 @@ int plan_start_waiting(const Vx__Config *config, const struct plan_env *env, str
 	char *name[STARTS_MAX];
 	size_t count = 0;
 
-	for_each_volume (vol, config) {
+	/* The first round takes the volumes that must not start later than their origins. */
+	for (size_t i = 0; i < 2 * config->n_vol && count < STARTS_MAX; i++) {
+		const Vx__Vol *vol = config->vol[i % config->n_vol];
 		struct plan *alone = NULL;
 
-		if (count == STARTS_MAX ||
+		if (volume_keeps_old_data(vol) != (i < config->n_vol) ||
 		    !handover_volume_is_due(config, vol, disk_is_accessible, &view)) {
 			continue;
 		}
