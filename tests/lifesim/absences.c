@@ -207,12 +207,13 @@ static bool volume_was_in_sync(const Vx__Vol *vol, const struct volconf *conf)
 /* V49: mirrors without a log are trusted only if all disks of the group are there. */
 static bool needs_missing_disk(const Vx__Config *config, const struct volconf *conf)
 {
-	bool has_removed = false;
+	bool lacks_disk = false;
 
 	for (size_t i = 0; i < config->n_dm; i++) {
-		has_removed |= config->dm[i]->removed;
+		lacks_disk |= config->dm[i]->removed ||
+			       !disk_is_usable(san_disk_with_id(config->dm[i]->diskid));
 	}
-	return has_removed && conf->logs == 0;
+	return lacks_disk && conf->logs == 0;
 }
 
 /* A write that has failed for want of its mirrors leaves its region to be recovered. */

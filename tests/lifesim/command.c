@@ -309,10 +309,21 @@ static void check_action(const struct command *command, const struct before *bef
 	}
 }
 
+/* V194: a command may then put a mirror on a disk to which a host has no path. */
+static bool io_is_shipped(void)
+{
+	bool lacks_path = false;
+
+	for (const struct san_disk *disk = san.disk; disk < san.disk + san.disk_count; disk++) {
+		lacks_path |= !disk->dead && !san_is_shared(disk);
+	}
+	return lacks_path && model.config != NULL && model.config->dg->ioship;
+}
+
 static struct result command_run(struct host *host, const struct command *command)
 {
 	const uint64_t changed_us = faults.changed_us;
-	const bool was_calm = faults_are_calm();
+	const bool was_calm = faults_are_calm() && !io_is_shipped();
 	struct before before = { 0 };
 
 	before_take(&before);

@@ -169,7 +169,7 @@ static struct copy_count flat_count(const Vx__Config *config, const Vx__Vol *vol
 	return count;
 }
 
-static struct disk_stamp disk_close_generation(const struct san_disk *disk)
+struct disk_stamp copies_close_generation(const struct san_disk *disk)
 {
 	struct disk_label label;
 	struct disk_label_turn turn;
@@ -187,7 +187,7 @@ bool copies_may_be_stale(const struct model_volume *volume)
 	uint64_t newest = 0, oldest = UINT64_MAX;
 
 	for (unsigned int i = 0; i < san.disk_count; i++) {
-		const struct disk_stamp stamp = disk_close_generation(&san.disk[i]);
+		const struct disk_stamp stamp = copies_close_generation(&san.disk[i]);
 		/* A new close generation carries along the one that the disk has missed. */
 		const uint64_t epoch = stamp.doubt_rid > volume->vol->rid ? 0 : stamp.epoch;
 

@@ -8,6 +8,7 @@
 
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/san.h"
+#include "vxconfigd/format/disk_label.h"
 
 /* A layered volume has the figures of its worst subvolume. */
 struct copy_count {
@@ -34,6 +35,8 @@ struct copy_count copies_tally(const struct model_volume *volume);
  * change may then detach the plexes on that disk (D25).
  */
 bool copies_may_be_stale(const struct model_volume *volume);
+/* Returns what the label of the disk has, or zeroes if it names another group. */
+struct disk_stamp copies_close_generation(const struct san_disk *disk);
 /*
  * Ends the run unless each plex that the records call up to date has all acknowledged writes.
  * Returns true if each of those writes is on some plex, in whatever state.

@@ -15,7 +15,6 @@
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/restarts.h"
 #include "tests/lifesim/tally.h"
-#include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 
@@ -95,30 +94,11 @@ static void disk_roll_back(struct san_disk *disk, bool needs_detach)
 	}
 }
 
-static struct disk_stamp disk_read_stamp(const struct san_disk *disk)
-{
-	struct disk_stamp stamp = { 0 };
-	uint64_t latest = 0;
-
-	for (size_t i = 0; i < LABEL_BLOCKS; i++) {
-		struct disk_label label;
-		char reason[VX_REASON_MAX];
-		uint64_t sequence = 0;
-
-		if (disk_label_decode(disk->bytes + i * VX_BLOCK, &label, &sequence, reason) == 0 &&
-		    sequence >= latest) {
-			latest = sequence;
-			stamp = label.stamp;
-		}
-	}
-	return stamp;
-}
-
 /* D25 notices the rollback only if all labels have taken the close. Otherwise vxconfigd has warned.
  */
 static void roll_back_closed(struct san_disk *disk, struct disk_stamp saved)
 {
-	const struct disk_stamp stamp = disk_read_stamp(disk);
+	const struct disk_stamp stamp = copies_close_generation(disk);
 
 	if (stamp.on_all && (stamp.epoch != saved.epoch || stamp.seq != saved.seq)) {
 		disk_roll_back(disk, false);
@@ -149,7 +129,7 @@ void corruption_play_roll_back(const struct step *step)
 	}
 
 	const bool is_shared = model.config->dg->shared;
-	const struct disk_stamp saved = disk_read_stamp(disk);
+	const struct disk_stamp saved = copies_close_generation(disk);
 
 	faults_save_disk(disk);
 	volumes_write(host, true);
