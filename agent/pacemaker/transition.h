@@ -12,11 +12,11 @@
 struct transition {
 	/* The other nodes whose resource vxclust is to start or stop, as lists for base/text.h. */
 	char starting[TRANSITION_NODES_SIZE], stopping[TRANSITION_NODES_SIZE];
-	bool wants_own_stop; /* The scheduler would stop vxclust on this node. */
-	bool has_work;	     /* It wants an action that has not begun, other than a stop here. */
+	bool wants_own_stop;  /* The scheduler would stop vxclust on this node. */
+	bool has_work;	      /* It wants an action that has not begun, other than a stop here. */
 	bool has_urgent_work; /* Such an action fences, follows a failure, or starts vxclust. */
-	bool shuts_down;     /* Pacemaker ends on this node after the stop. */
-	bool is_busy;	     /* An action is running, other than a monitor or a stop of vxclust. */
+	bool shuts_down;      /* Pacemaker ends on this node after the stop. */
+	bool is_busy;	      /* An action is running, other than a monitor or a stop of vxclust. */
 };
 
 /* Asks Pacemaker, and blocks meanwhile. Returns false if Pacemaker does not answer. */

@@ -211,7 +211,7 @@ static bool needs_missing_disk(const Vx__Config *config, const struct volconf *c
 
 	for (size_t i = 0; i < config->n_dm; i++) {
 		lacks_disk |= config->dm[i]->removed ||
-			       !disk_is_usable(san_disk_with_id(config->dm[i]->diskid));
+			      !disk_is_usable(san_disk_with_id(config->dm[i]->diskid));
 	}
 	return lacks_disk && conf->logs == 0;
 }

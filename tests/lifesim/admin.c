@@ -339,7 +339,8 @@ void admin_play_erase_state(const struct step *step)
 		for (const struct dirent *entry = NULL; (entry = readdir(directory)) != NULL;) {
 			char path[PATH_MAX];
 
-			if (snprintf(path, sizeof(path), "%s/%s", host->state_dir, entry->d_name) > 0) {
+			if (snprintf(path, sizeof(path), "%s/%s", host->state_dir, entry->d_name) >
+			    0) {
 				(void)unlink(path);
 			}
 		}

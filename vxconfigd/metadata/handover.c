@@ -45,8 +45,7 @@ static const Vx__Plex *plex_before_loss(const Vx__Config *before, const Vx__Plex
 {
 	const Vx__Plex *old = config_plex_rid(before, plex->rid);
 
-	return plex->vol_rid != 0 && plex_is_iofail(plex) && old != NULL &&
-			       !plex_is_iofail(old)
+	return plex->vol_rid != 0 && plex_is_iofail(plex) && old != NULL && !plex_is_iofail(old)
 		       ? old
 		       : NULL;
 }
@@ -155,9 +154,8 @@ bool handover_begin(Vx__Config *config, const char *host,
 
 		Vx__Vol *vol = plex_volume(config, plex);
 
-		if (old != NULL && !volume_is_started(vol) &&
-		    volume_is_clean(vol) && plex_is_current(plex_volume(before, old), old) &&
-		    !LIFE_MUTANT(T30_STOPPED)) {
+		if (old != NULL && !volume_is_started(vol) && volume_is_clean(vol) &&
+		    plex_is_current(plex_volume(before, old), old) && !LIFE_MUTANT(T30_STOPPED)) {
 			since_begin_equal(config, vol, plex);
 		}
 	}

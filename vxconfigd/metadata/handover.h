@@ -56,7 +56,8 @@ bool handover_may_be_unchanged(const Vx__Config *config, const Vx__Plex *plex);
 /* T34: makes such a plex up to date again. Returns false unless its volume is CLEAN and waits. */
 bool handover_keep(Vx__Config *config, Vx__Plex *plex);
 
-/* Begins the generations that a waiting volume needs, and drops the records whose reason has ended. */
+/* Begins the generations that a waiting volume needs, and drops the records whose reason has ended.
+ */
 void handover_follow(const Vx__Config *before, Vx__Config *after);
 
 #endif

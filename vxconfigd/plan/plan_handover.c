@@ -66,7 +66,7 @@ static bool volume_stops_before_close(const Vx__Config *config, const Vx__Vol *v
 }
 
 int plan_before_close(const Vx__Config *config, const struct plan_env *env, bool is_forced,
-		       struct plan **out_plan)
+		      struct plan **out_plan)
 {
 	struct plan_work work = plan_automatic_begin(config, env);
 
@@ -90,9 +90,9 @@ int plan_keep_unchanged(const Vx__Config *config, uint64_t plex_rid, struct plan
 	if (is_fit) {
 		struct plan *plan = *out_plan = plan_of_change(config, after);
 
-		plan->format_log[plan->format_log_count++] = (struct plan_log){
-			.vol_rid = plex->vol_rid, .unchanged_since = plex->since
-		};
+		plan->format_log[plan->format_log_count++] =
+			(struct plan_log){ .vol_rid = plex->vol_rid,
+					   .unchanged_since = plex->since };
 	}
 	proto_free(after);
 	return is_fit ? 0 : -VX_E_STALE;

@@ -12,7 +12,7 @@
 int plan_hand_over(const Vx__Config *config, const struct plan_env *env, const char *host,
 		   bool is_forced, struct plan **out_plan);
 int plan_before_close(const Vx__Config *config, const struct plan_env *env, bool is_forced,
-		       struct plan **out_plan);
+		      struct plan **out_plan);
 int plan_keep_unchanged(const Vx__Config *config, uint64_t plex_rid, struct plan **out_plan);
 int plan_close(const Vx__Config *config, struct plan **out_plan);
 int plan_start_waiting(const Vx__Config *config, const struct plan_env *env,

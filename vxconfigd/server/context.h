@@ -24,7 +24,7 @@ struct leaves {
 	struct leave_request request[VX_NODES_MAX]; /* by slot */
 	unsigned int transactions;		    /* handovers and closes that have not ended */
 	bool has_failed;			    /* one of them, since the last try began */
-	uint64_t progress_ms; /* when one of them last began or ended */
+	uint64_t progress_ms;			    /* when one of them last began or ended */
 	uint64_t close_epoch;			    /* the view in which a close was last tried */
 };
 

@@ -113,7 +113,8 @@ static void check_own_opens(struct question *question)
 	}
 }
 
-/* Returns an open volume whose next write would invalidate the snapshot if that were gone; or NULL. */
+/* Returns an open volume whose next write would invalidate the snapshot if that were gone; or NULL.
+ */
 static const Vx__Vol *open_source(const struct question *question, const Vx__Config *config,
 				  const Vx__Vol *vol)
 {
@@ -158,8 +159,9 @@ static void check_group(struct question *question, const Vx__Config *config)
 			    "%s/%s is open on node %s, and has its last up-to-date mirror here",
 			    group, vol->name, other_user(question, config, vol));
 		} else if (source != NULL) {
-			say(question, "%s/%s is open on node %s, and its snapshot %s needs this node",
-			    group, source->name, other_user(question, config, source), vol->name);
+			say(question,
+			    "%s/%s is open on node %s, and its snapshot %s needs this node", group,
+			    source->name, other_user(question, config, source), vol->name);
 		}
 	}
 	free(is_needed);
@@ -281,8 +283,8 @@ static size_t transactions_begin(const struct question *question,
 static bool check_transactions(struct question *question)
 {
 	const struct leaves *leaves = &question->configd->server->leaves;
-	const bool waits =
-		leaves->transactions > 0 && clock_ms() - leaves->progress_ms < VX_LEAVE_UNANSWERED_MS;
+	const bool waits = leaves->transactions > 0 &&
+			   clock_ms() - leaves->progress_ms < VX_LEAVE_UNANSWERED_MS;
 
 	if (waits) {
 		say(question, "the master records the leave");
@@ -317,7 +319,8 @@ static const struct leave_request *request_note(const struct question *question,
 	return request;
 }
 
-/* A stop that has been taken back asks no more. So only a question after the others' first counts. */
+/* A stop that has been taken back asks no more. So only a question after the others' first counts.
+ */
 static bool member_wants_to_leave(const struct configd *configd, const Vx__Member *member)
 {
 	const Vx__View *view = configd->cluster.view;

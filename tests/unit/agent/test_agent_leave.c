@@ -18,8 +18,9 @@
 #define STATUS(content) "<status>" PENDING("b", "vxclust", "vxclust", "stop") content "</status>"
 #define OWN_STOP ACTION("b", "vxclust", "vxclust", "stop")
 #define ATTRIBUTE(node, name, value) \
-	"<node_state uname='" node "'><transient_attributes><instance_attributes><nvpair name='" name \
-	"' value='" value "'/></instance_attributes></transient_attributes></node_state>"
+	"<node_state uname='" node \
+	"'><transient_attributes><instance_attributes><nvpair name='" name "' value='" value \
+	"'/></instance_attributes></transient_attributes></node_state>"
 #define GRAPH(content) "text before\n<transition_graph>" content "</transition_graph>\ntext after"
 
 static struct transition parsed(const char *status, const char *graph)
@@ -71,8 +72,8 @@ END_TEST
 
 START_TEST(a_shutdown_gives_way_only_to_urgent_work)
 {
-	static const char status[] = STATUS(ATTRIBUTE("b", "shutdown", "1798978694")
-						    ATTRIBUTE("c", "fail-count-db#monitor_10000", "1"));
+	static const char status[] = STATUS(ATTRIBUTE("b", "shutdown", "1798978694") ATTRIBUTE(
+		"c", "fail-count-db#monitor_10000", "1"));
 	static const char *const graph[] = {
 		GRAPH(OWN_STOP ACTION("c", "d", "Dummy", "start")),
 		GRAPH(OWN_STOP ACTION("c", "db", "pgsql", "start")),

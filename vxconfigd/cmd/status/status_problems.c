@@ -177,8 +177,9 @@ static void judge_node(struct judge *judge, const struct json_object *node)
 	} else if (fact_text(node, "leave_waits_for")[0] != '\0') {
 		problem(judge, WARNING, "node.leaving", node, "Node %s waits to leave: %s.", name,
 			fact_text(node, "leave_waits_for"));
-		remedy(judge, "Leave %s running until it is out; to end a standby: pcs node unstandby %s", name,
-		       name);
+		remedy(judge,
+		       "Leave %s running until it is out; to end a standby: pcs node unstandby %s",
+		       name, name);
 	}
 }
 
@@ -477,7 +478,8 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 			name, fact_text(volume, "awaited_host"));
 		remedy(judge, "Bring node %s back; the volume then starts by itself",
 		       fact_text(volume, "awaited_host"));
-	} else if (fact_is(volume, "state", "failed") && fact_text(volume, "waits_for")[0] != '\0') {
+	} else if (fact_is(volume, "state", "failed") &&
+		   fact_text(volume, "waits_for")[0] != '\0') {
 		problem(judge, CRITICAL, "volume.failed", volume,
 			"Volume %s/%s cannot be read, because its restore needs volume %s.", group,
 			name, fact_text(volume, "waits_for"));

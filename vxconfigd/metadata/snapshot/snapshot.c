@@ -140,8 +140,8 @@ bool plex_was_chosen(const Vx__Config *before, const Vx__Vol *vol, const Vx__Ple
 
 	const Vx__Plex *old = config_plex_rid(before, plex->rid);
 
-	if (old != NULL && old->handover != NULL && !old->handover->is_unchanged && plex->handover != NULL &&
-	    plex->handover->is_unchanged) {
+	if (old != NULL && old->handover != NULL && !old->handover->is_unchanged &&
+	    plex->handover != NULL && plex->handover->is_unchanged) {
 		return false; /* T34: it has the same data. */
 	}
 	return old == NULL || !plex_is_current(old_vol, old) || old->attach != plex->attach;
