@@ -204,16 +204,12 @@ static bool volume_was_in_sync(const Vx__Vol *vol, const struct volconf *conf)
 	       vol->verify == 0 && vol->blank == 0 && vol->len * VX_SECTOR == conf->length;
 }
 
-/* V49: mirrors without a log are trusted only if all disks of the group are there. */
-static bool needs_missing_disk(const Vx__Config *config, const struct volconf *conf)
+/* T31 spares mirrors without a log, but not those of snapshots. On shared disks V49 only tries to. */
+static bool recovery_is_expected(const Vx__Config *config, const struct volconf *conf)
 {
-	bool lacks_disk = false;
+	const Vx__Vol *vol = volume_whole(config, config_vol_rid(config, conf->rid));
 
-	for (size_t i = 0; i < config->n_dm; i++) {
-		lacks_disk |= config->dm[i]->removed ||
-			      !disk_is_usable(san_disk_with_id(config->dm[i]->diskid));
-	}
-	return lacks_disk && conf->logs == 0;
+	return conf->logs == 0 && (!config->dg->fss || vol->store != NULL || vol->link != NULL);
 }
 
 /* A write that has failed for want of its mirrors leaves its region to be recovered. */
@@ -224,7 +220,7 @@ static void recovery_check(const struct volconf *conf, uint64_t region)
 
 	if (before != NULL && volume_was_in_sync(config_vol_rid(before, conf->rid), conf) &&
 	    writes_of(conf->rid)->last_us[region] < began_us &&
-	    !exempts(COPY_WITHOUT_LOG, needs_missing_disk(before, conf))) {
+	    !exempts(COPY_WITHOUT_LOG, recovery_is_expected(before, conf))) {
 		world_fail("RESYNC an orderly stop is followed by the recovery of region %u of %s",
 			   (unsigned int)region, conf->name);
 	}

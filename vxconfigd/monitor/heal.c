@@ -194,8 +194,7 @@ static bool repair_is_due(const struct heal_group *heal)
 	return false;
 }
 
-/* T32. A start that was refused is repeated when the configuration has changed, or after a while.
- */
+/* T32. A refused start is repeated after a change of the configuration, or after a while. */
 static void volumes_start_waiting(struct heal_group *heal, const struct group *group)
 {
 	const Vx__Config *config = group->config;
@@ -274,6 +273,24 @@ static void heal_on_time(void *ctx)
 	}
 	relayouts_continue(configd);
 	loop_timer_set(configd->loop, &all->timer, VX_HEARTBEAT_MS, heal_on_time, configd);
+}
+
+void heal_start_waiting(struct configd *configd)
+{
+	struct heal *all = configd->monitor_context->heal;
+
+	if (all == NULL) {
+		return;
+	}
+	groups_add(all, configd);
+	for (struct heal_group *heal = LIST_FIRST(&all->groups); heal != NULL;
+	     heal = LIST_NEXT(heal, link)) {
+		const struct group *group = heal_group_mastered(heal);
+
+		if (group != NULL && group->config->dg->fss) {
+			volumes_start_waiting(heal, group);
+		}
+	}
 }
 
 void heal_start(struct configd *configd)

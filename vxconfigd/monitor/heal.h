@@ -7,6 +7,8 @@
 #include "vxconfigd/plan/plan.h"
 
 void heal_start(struct configd *configd);
+/* T32: starts what has waited for the members of a new view, before a copy-on-write gives up. */
+void heal_start_waiting(struct configd *configd);
 
 /*
  * Plans a change that this node has submitted for the group. Returns 0, or -VX_E_STALE if there is

@@ -13,6 +13,7 @@
 #include "vxconfigd/group/leaving.h"
 #include "vxconfigd/monitor/copies_keep.h"
 #include "vxconfigd/monitor/gone.h"
+#include "vxconfigd/monitor/heal.h"
 #include "vxconfigd/protocol/endings.h"
 #include "vxconfigd/monitor/lookout.h"
 #include "vxconfigd/monitor/outage.h"
@@ -298,6 +299,7 @@ static void steps_resume(struct configd *configd, const Vx__StepRun *run)
 	gone_looked(configd); /* the view looked at the disks */
 	request_kick(configd);
 	if (cview_is_master(&configd->cluster)) {
+		heal_start_waiting(configd);
 		copies_keep(configd);
 	}
 	lookout_soon(configd);
