@@ -204,7 +204,7 @@ static bool volume_was_in_sync(const Vx__Vol *vol, const struct volconf *conf)
 	       vol->verify == 0 && vol->blank == 0 && vol->len * VX_SECTOR == conf->length;
 }
 
-/* T31 spares mirrors without a log, but not those of snapshots. On shared disks V49 only tries to. */
+/* T31 spares mirrors without a log, except those of snapshots. On a SAN, V49 only tries to. */
 static bool recovery_is_expected(const Vx__Config *config, const struct volconf *conf)
 {
 	const Vx__Vol *vol = volume_whole(config, config_vol_rid(config, conf->rid));

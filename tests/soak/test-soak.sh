@@ -249,7 +249,7 @@ cluster_restart() {
 		check "a node stops together with the others" wait "$stop"
 	done
 	for node in $NODES; do
-		check "$node is switched off" lab crash "$node"
+		inject_now "$node is switched off" lab crash "$node"
 	done
 	lab_settle
 	fencings=0

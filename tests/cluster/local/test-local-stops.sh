@@ -69,7 +69,7 @@ check "all nodes stop together" pacemaker_stop a b c
 check "the group was closed" daemon_logged c vxconfigd "closed, because all nodes leave"
 check "b loses its local state" on b sh -c 'rm -r /var/lib/vxha && sync'
 for node in a b c; do
-	check "$node is switched off" lab crash "$node"
+	inject_now "$node is switched off" lab crash "$node"
 done
 check "a boots" lab boot a
 check "c boots" lab boot c
