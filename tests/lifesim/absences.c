@@ -22,12 +22,14 @@
 /* On disks as small as these, all regions and grains have the least length. */
 #define REGION_BYTES ((uint64_t)DRL_REGION_MIN_SECTORS * VX_SECTOR)
 #define REGIONS_MAX (DISKS_MAX * DISK_BYTES / REGION_BYTES)
+#define AHEAD_REGIONS 15
 
 /* When each region of a volume was last written, zeroed or discarded. */
 struct writes {
 	SLIST_ENTRY(writes) link;
 	uint64_t vol_rid;
 	uint64_t last_us[REGIONS_MAX];
+	uint64_t ahead_us[REGIONS_MAX]; /* ... and when it may last have been marked ahead (V181) */
 };
 
 /* It lasts until the plex is up to date again. */
@@ -69,7 +71,14 @@ static void request_note(const struct io_request *request)
 	const uint64_t end = howmany(request->offset + request->length, REGION_BYTES);
 
 	for (uint64_t i = request->offset / REGION_BYTES; i < MIN(end, REGIONS_MAX); i++) {
+		const bool is_sequential = i > 0 && i * REGION_BYTES >= request->offset &&
+					   writes->last_us[i - 1] + CALM_US > world.now_us;
+
 		writes->last_us[i] = world.now_us;
+		for (uint64_t k = i + 1; is_sequential && k <= i + AHEAD_REGIONS && k < REGIONS_MAX;
+		     k++) {
+			writes->ahead_us[k] = world.now_us;
+		}
 	}
 }
 
@@ -191,7 +200,8 @@ static void attach_check(const struct volconf *conf, const struct volconf_plex *
 	if (absence != NULL && writes_of(conf->rid)->last_us[region] < absence->since_us &&
 	    !exempts(COPY_AFTER_FAULT, absence_had_fault(absence)) &&
 	    !exempts(COPY_AFTER_CHANGE, absence->was_changed) &&
-	    !exempts(COPY_WITHOUT_LOG, absence->lacks_log)) {
+	    !exempts(COPY_WITHOUT_LOG, absence->lacks_log) &&
+	    !exempts(COPY_AHEAD, writes_of(conf->rid)->ahead_us[region] >= absence->since_us)) {
 		world_fail("RESYNC a returning mirror gets what it has: region %u of plex %s was "
 			   "not written while its host was away",
 			   (unsigned int)region, plex->name);
