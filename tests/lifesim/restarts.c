@@ -294,6 +294,9 @@ static bool volume_must_run(size_t index)
 	    (volume->vol->link != NULL && !link_is_valid(volume->records, volume->vol->link))) {
 		return false;
 	}
+	if (faults.has_lost_sector && !damage_spares_volume(volume->records, volume->vol)) {
+		return false; /* V98: the sector stays unreadable when its disk is sound again. */
+	}
 	if (hosts_out() == 0) {
 		return true;
 	}

@@ -3,7 +3,6 @@
 # test: tier=check lab=none seconds=6 cpu=6 needs=simulators priority=idle
 #
 # Each script of the life simulator passes. sim/test-mutants.sh plays those of the mutations with their mutation.
-# Rules: T34.
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 status=0

@@ -3,7 +3,7 @@
 # test: tier=ci lab=own seconds=120 cpu=30
 #
 # Orderly stops and starts of three nodes without a SAN, under Pacemaker. The mirrors are on a and b, and c writes.
-# Rules: R35, R36, T30, T31, T32, T33.
+# Rules: R35, R36, T30, T31, T32, T33, T34.
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
 LOCAL=1
 . "$(dirname "$0")/../../lab/testlib.sh"
@@ -63,6 +63,19 @@ check "b has got only the changes" only_changes_were_copied c
 wait_for 30 "c still writes" writers_grow c
 
 writers_stop c
+inject "a goes into standby while nobody writes" set_standby c a on
+wait_for 60 "a leaves" is_out a
+inject "b goes into standby" set_standby c b on
+wait_for 60 "b leaves" is_out b
+check "the volume waits" output_has "Volume $GROUP/$VOLUME is stopped" on c sh -c 'vxstatus || true'
+check "a comes back" set_standby c a off
+wait_for 60 "its mirror has missed no write, and starts the volume" on c test -b "/dev/vx/dsk/$GROUP/$VOLUME"
+check "b comes back" set_standby c b off
+wait_for 120 "all nodes are members" all_members
+wait_for 60 "the volume is redundant again" volume_is_redundant
+check "b has got only the changes" only_changes_were_copied c
+wait_for 60 "Pacemaker has nothing left to do" on c crm_resource --wait --timeout 10s
+
 lab autoboot off
 check "Pacemaker runs one action at a time, as it does under load" on c crm_attribute --name batch-limit --update 1
 check "all nodes stop together" pacemaker_stop a b c
