@@ -258,25 +258,34 @@ static bool group_can_close(const struct group *group)
 	       !dg_name_is_temporary(group->config->dg) && !LIFE_MUTANT(T31_CLOSE);
 }
 
-/* Returns the number of groups that are fit, and begins the transaction in each unless it is none.
- */
-static size_t transactions_begin(const struct question *question,
-				 bool (*is_fit)(const struct group *group), enum internal_verb verb)
+static bool has_group(const struct question *question, bool (*is_fit)(const struct group *group))
 {
 	const struct group *group = NULL;
-	size_t count = 0;
 
 	TAILQ_FOREACH(group, &question->configd->groups, next)
 	{
-		count += is_fit(group);
-		if (is_fit(group) && verb != INTERNAL_NONE) {
+		if (is_fit(group)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Begins the transaction in each group that is fit. */
+static void transactions_begin(const struct question *question,
+			       bool (*is_fit)(const struct group *group), enum internal_verb verb)
+{
+	const struct group *group = NULL;
+
+	TAILQ_FOREACH(group, &question->configd->groups, next)
+	{
+		if (is_fit(group)) {
 			transaction_begin(question, group, verb, NULL);
 		}
-		if (is_fit(group) && (verb == INTERNAL_HANDOVER || verb == INTERNAL_BEFORE_CLOSE)) {
+		if (is_fit(group) && verb != INTERNAL_CLOSE) {
 			transactions_keep_mirrors(question, group);
 		}
 	}
-	return count;
 }
 
 /* Returns true while such transactions keep the node waiting. */
@@ -368,7 +377,7 @@ static void check_joint_stop(struct question *question, const struct leave_reque
 	struct leaves *leaves = &question->configd->server->leaves;
 
 	if (cluster->view->n_member < 2 || leaves->close_epoch == cview_epoch(cluster) ||
-	    transactions_begin(question, group_can_close, INTERNAL_NONE) == 0) {
+	    !has_group(question, group_can_close)) {
 		return;
 	}
 
@@ -376,8 +385,8 @@ static void check_joint_stop(struct question *question, const struct leave_reque
 
 	if (member == NULL) {
 		leaves->close_epoch = cview_epoch(cluster);
-		(void)transactions_begin(question, group_can_close, INTERNAL_BEFORE_CLOSE);
-		(void)transactions_begin(question, group_can_close, INTERNAL_CLOSE);
+		transactions_begin(question, group_can_close, INTERNAL_BEFORE_CLOSE);
+		transactions_begin(question, group_can_close, INTERNAL_CLOSE);
 		say(question, "all nodes leave, and the master closes the disk groups");
 	} else if (operand_after(question, LEAVE_ALL_STOP) != NULL) {
 		say(question, "Pacemaker is stopping node %s too, and they leave together", member);
@@ -411,7 +420,7 @@ static void permit_grant(struct question *question)
 	if (is_new || (configd->server->leaves.has_failed && permit->tries < HANDOVER_TRIES)) {
 		permit->tries++;
 		configd->server->leaves.has_failed = false;
-		(void)transactions_begin(question, group_can_hand_over, INTERNAL_HANDOVER);
+		transactions_begin(question, group_can_hand_over, INTERNAL_HANDOVER);
 	}
 	(void)check_transactions(question);
 }
@@ -423,8 +432,8 @@ static void judge_leave(struct question *question, const Vx__Member *member)
 	const uint32_t holder =
 		server_host_is_leaving(configd) ? configd->server->leaves.permit.nodeid : 0;
 	const char *starting = operand_after(question, LEAVE_STARTING);
-	const bool needs_turns = !leaving_has_closed(configd) ||
-				 transactions_begin(question, group_has_hosts, INTERNAL_NONE) > 0;
+	const bool needs_turns =
+		!leaving_has_closed(configd) || has_group(question, group_has_hosts);
 
 	if (holder != 0 && holder != question->nodeid && needs_turns && !LIFE_MUTANT(R32_TURN)) {
 		say(question, "node %s leaves first", cview_name(&configd->cluster, holder));
