@@ -61,7 +61,7 @@ static const struct adm_verb adm_verb_table[] = {
 	  "list the volumes on this node and the processes that have them open", 0, VX_GROUPS_MAX },
 	{ "daemons", adm_daemons, "[--json | --stop [DAEMON]] [--timeout SECONDS]",
 	  "show whether the daemons of this node run and answer, or stop them", 0, 1 },
-	{ "resourcestate", adm_resourcestate, "[--opens] [--disks] [--dgid ID] [--timeout SECONDS] [GROUP [VOLUME]]",
+	{ "resourcestate", adm_resourcestate, "[--opens] [--disks] [--read[=VOLUMES] [--except VOLUMES]] [--dgid ID] [--timeout SECONDS] [GROUP [VOLUME]]",
 	  "print what the resource agents decide by, as key=value lines", 0, 2 },
 	{ "settings", adm_settings, "[--json] corosync|pacemaker|sbd",
 	  "print the settings that vxdctl check evaluates, as JSON", 1, 1 },
@@ -79,6 +79,8 @@ enum adm_option {
 	OPTION_OPENS,
 	OPTION_DISKS,
 	OPTION_DGID,
+	OPTION_READ,
+	OPTION_EXCEPT,
 	OPTION_YIELD,
 	OPTION_FORCE,
 	OPTION_VERSION,
@@ -103,6 +105,8 @@ static const struct {
 	{ OPTION_OPENS, "--opens" },
 	{ OPTION_DISKS, "--disks" },
 	{ OPTION_DGID, "--dgid" },
+	{ OPTION_READ, "--read" },
+	{ OPTION_EXCEPT, "--except" },
 	{ OPTION_YIELD, "--yield" },
 	{ OPTION_FORCE, "--force" },
 };
@@ -123,6 +127,8 @@ static const struct option adm_option_table[] = {
 	{ "opens", no_argument, NULL, OPTION_OPENS },
 	{ "disks", no_argument, NULL, OPTION_DISKS },
 	{ "dgid", required_argument, NULL, OPTION_DGID },
+	{ "read", optional_argument, NULL, OPTION_READ },
+	{ "except", required_argument, NULL, OPTION_EXCEPT },
 	{ "yield", no_argument, NULL, OPTION_YIELD },
 	{ "force", no_argument, NULL, OPTION_FORCE },
 	{ "serve", no_argument, NULL, OPTION_SERVE },	   /* for vxclustd only, not in the help */
@@ -160,6 +166,8 @@ static void adm_help(void)
 	       "      --private GROUP        coverage: check the disks of this private disk group\n"
 	       "      --opens                resourcestate: also list the open volumes\n"
 	       "      --disks                resourcestate: also scan the disks, for lost volumes and locks\n"
+	       "      --read[=VOLUMES]       resourcestate: read volumes, and give the monitor's verdict\n"
+	       "      --except VOLUMES       ... but not these\n"
 	       "      --dgid ID              resourcestate: the id that the disk group must have\n"
 	       "      --version, --help\n\n"
 	       "Pacemaker normally starts and stops a node (resource agent ocf:vxha:vxclust); to take a node\n"
@@ -210,7 +218,7 @@ static int adm_option_wrong(int option, char **argv)
 	snprintf(text, sizeof(text), "%.40s: %s",
 		 optopt == 0 || optopt >= OPTION_JSON ? argv[optind - 1] : letter,
 		 option == ':' ? (optopt == OPTION_FENCED ? "needs a node" : optopt == OPTION_DGID ? "needs an id" :
-				  optopt == OPTION_PRIVATE ? "needs a disk group" : "needs a number")
+				  optopt == OPTION_PRIVATE ? "needs a disk group" : optopt == OPTION_EXCEPT ? "needs volumes" : "needs a number")
 		 : known       ? "takes nothing"
 		 : isdigit(optopt) ? "unknown option (a negative number comes after --)"
 			       : "unknown option");
@@ -276,6 +284,12 @@ static int adm_parse(int argc, char **argv, struct adm_options *options, unsigne
 			break;
 		case OPTION_DGID:
 			options->dgid = optarg;
+			break;
+		case OPTION_READ:
+			options->read = optarg ?: "";
+			break;
+		case OPTION_EXCEPT:
+			options->except = optarg;
 			break;
 		case OPTION_FORCE:
 			options->force = true;

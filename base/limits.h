@@ -27,6 +27,7 @@
 #endif
 #define VX_PROTOCOL_FINE_MARKS 26 /* V179 */
 #define VX_PROTOCOL_HANDOVER 26	  /* V183 */
+#define VX_PROTOCOL_DATA_LINKS 27 /* TLS (V199), and the choice of a side (T35) */
 
 /* other versions that vxdctl support shows */
 #define VX_CONFIGD_VERSION 1 /* records on disk (DISK-FORMAT.md) */
@@ -107,6 +108,9 @@
 #define VX_SESSION_DEPTH 32	 /* transfers in flight on one connection to an exported disk */
 #define VX_SESSIONS_MAX 4096	 /* connections that one vxiod serves, */
 #define VX_HANDSHAKES_MAX 1024	 /* ... and those that have not proved the key yet */
+#define VX_LINKS_MAX 8		 /* of Corosync */
+#define VX_TOKEN_LINK_BYTES (UINT32_C(64) << 10) /* V198: the send buffer for one disk on the token's link, of all I/O threads */
+#define VX_TOKEN_LINK_LEAST_BYTES (UINT32_C(16) << 10) /* ... and the least that one connection gets */
 #define VX_DISCARD_BYTES (256 * 1024 * 1024) /* the most that one request discards */
 #define VX_DRL_MISSES_MANY 32	 /* writes that wait for a mark within a tick; then marks cover more (V122) */
 #define VX_COPY_SLOTS 16	 /* pieces of VX_IO_BYTES that one I/O thread copies at a time */

@@ -16,7 +16,6 @@
 /* All that happens is served in its order: of lower ones libqb leaves out every third turn, which costs a call of the
  * kernel each time. */
 #define LOOP_PRIORITY QB_LOOP_HIGH
-#define LOOP_FDS_MAX 512
 #define LOOP_SIGNALS_MAX 8
 
 struct loop_fd {
@@ -33,7 +32,8 @@ struct loop_signal {
 
 struct loop {
 	qb_loop_t *qb;
-	struct loop_fd fd[LOOP_FDS_MAX];
+	struct loop_fd **fd; /* by descriptor; libqb keeps the addresses of the entries */
+	size_t fd_count;
 	struct loop_signal signal[LOOP_SIGNALS_MAX];
 	int signal_count;
 };
@@ -69,6 +69,10 @@ void loop_destroy(struct loop *loop)
 {
 	if (loop != NULL) {
 		qb_loop_destroy(loop->qb);
+		for (size_t i = 0; i < loop->fd_count; i++) {
+			free(loop->fd[i]);
+		}
+		free(loop->fd);
 		free(loop);
 	}
 }
@@ -100,37 +104,50 @@ static int32_t loop_fd_dispatch(int32_t fd, int32_t revents, void *data)
 	return slot->used && slot->fd == fd ? 0 : -1;
 }
 
+/* Returns NULL if memory is short. */
+static struct loop_fd *loop_fd_slot(struct loop *loop, size_t fd)
+{
+	if (fd >= loop->fd_count) {
+		const size_t count = 2 * fd + 1;
+		struct loop_fd **grown = reallocarray(loop->fd, count, sizeof(*grown));
+
+		if (grown == NULL) {
+			return NULL;
+		}
+		for (loop->fd = grown; loop->fd_count < count; loop->fd_count++) {
+			grown[loop->fd_count] = NULL;
+		}
+	}
+	if (loop->fd[fd] == NULL) {
+		loop->fd[fd] = calloc(1, sizeof(*loop->fd[fd]));
+	}
+	return loop->fd[fd];
+}
+
 int loop_fd_add(struct loop *loop, int fd, int events, void (*fn)(void *ctx, int revents),
 		void *ctx)
 {
-	for (int i = 0; i < LOOP_FDS_MAX; i++) {
-		struct loop_fd *slot = &loop->fd[i];
+	struct loop_fd *slot = fd >= 0 ? loop_fd_slot(loop, (size_t)fd) : NULL;
 
-		if (slot->used) {
-			continue;
-		}
-		*slot = (struct loop_fd){ .fd = fd, .fn = fn, .ctx = ctx, .used = true };
-
-		int rc =
-			qb_loop_poll_add(loop->qb, LOOP_PRIORITY, fd, events, slot, loop_fd_dispatch);
-
-		if (rc != 0) {
-			slot->used = false;
-		}
-		return rc;
+	if (slot == NULL) {
+		return fd < 0 ? -EBADF : -ENOMEM;
 	}
-	return -ENFILE;
+
+	int rc = qb_loop_poll_add(loop->qb, LOOP_PRIORITY, fd, events, slot, loop_fd_dispatch);
+
+	if (rc == 0) {
+		*slot = (struct loop_fd){ .fd = fd, .fn = fn, .ctx = ctx, .used = true };
+	}
+	return rc;
 }
 
 int loop_fd_del(struct loop *loop, int fd)
 {
-	for (int i = 0; i < LOOP_FDS_MAX; i++) {
-		if (loop->fd[i].used && loop->fd[i].fd == fd) {
-			loop->fd[i].used = false;
-			return qb_loop_poll_del(loop->qb, fd);
-		}
+	if (fd < 0 || (size_t)fd >= loop->fd_count || loop->fd[fd] == NULL || !loop->fd[fd]->used) {
+		return -ENOENT;
 	}
-	return -ENOENT;
+	loop->fd[fd]->used = false;
+	return qb_loop_poll_del(loop->qb, fd);
 }
 
 static void loop_timer_dispatch(void *data)

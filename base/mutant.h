@@ -305,6 +305,25 @@
 	X(R33_FAIL, "such a disk takes no I/O until it has finished the old one") \
 	X(V189_DOUBT, "a write that was sent does not fail before the host has cut its connection") \
 	X(V189_REPLACE, "a new connection is served only after the I/O of the old one has ended") \
+	X(V197_MOVE, "the data move to another link when theirs fails") \
+	X(V197_RETURN, "they go back when their own link works again") \
+	X(V197_LARGE, "a link that loses large packets carries no data") \
+	X(V198_LIMIT, "a connection on the token's link has a small send buffer") \
+	X(V199_REQUIRE, "a connection is encrypted if the host wants that") \
+	X(R37_RELOAD, "the key changes with a reload of Corosync") \
+	X(R37_AGREE, "a new key is used only when all nodes have it") \
+	X(R37_REMEMBER, "a node that restarts before a reload still has the key in use") \
+	X(R37_REVOKE, "the connections of a replaced key end") \
+	X(T35_HOLD, "a node that cannot reach a host has none of its plexes detached") \
+	X(T35_COPIES, "a master that may be on the losing side moves no configuration copy") \
+	X(T35_MASTER, "the master's role moves to the winning side") \
+	X(T35_WRITER, "of two equal sides the one with the writing applications wins") \
+	X(T35_STAY, "a side that was chosen stays, whoever writes") \
+	X(V200_WAIT, "the I/O of a node that is cut off waits") \
+	X(V200_FLUSH, "so does a flush that has not reached its disk") \
+	X(V200_SNAPSHOT, "a node that is cut off fails no write for the sake of a snapshot") \
+	X(V201_LOSER, "the monitor fails on a node that is cut off") \
+	X(V201_WINNER, "it does not fail on the winning side for a volume that has stayed on the other") \
 	X(V191_DURABLE, "a write is durable if all plexes are on other hosts") \
 	X(V191_REMOVAL, "a volume on local disks is flushed before it gives up a mirror") \
 	X(V191_REATTACH, "a flush reports lost writes even after the node's own plex is attached again") \

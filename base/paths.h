@@ -20,6 +20,7 @@ int path_conf_file_use(const char *path);
 #define PATH_LEASE_HOLDER "lease.holder" /* in the run folder: the holder id of this boot (D41) */
 #define PATH_HOST_ID "hostid" /* in the state folder (T24) */
 #define PATH_SITE "site" /* in the state folder (V155) */
+#define PATH_DATA_KEY "data.key" /* in the run folder: the key of Corosync that the data links use (R37) */
 #define PATH_NBD_SOCKET "nbd.sock"	  /* in the run folder; export names are GROUP/VOLUME */
 #define PATH_REMOTE_SOCKET "remote.sock"  /* in the run folder: vxconfigd reaches the disks of other nodes */
 /* In the device directory, with cID or bID appended: the private nodes of a volume's ublk device. */

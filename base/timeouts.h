@@ -210,6 +210,15 @@
 #define VX_DRL_TICK_MS 500	 /* dirty regions are looked at for clearing */
 #define VX_DRL_AGE_TICKS 8	 /* a region without a write for that long is cleared */
 #define VX_LINK_SILENT_MS 5000	 /* V189: a data link without an answer for so long is down */
+#define VX_PATH_SILENT_MS 1500	 /* V197: a connection without an answer for so long ends, and another link is tried */
+#define VX_PATH_ERRORS_MS 1000	 /* ... the same for a link on which handshakes have failed for so long */
+#define VX_PATH_PROBE_MS 10000	 /* ... between two probes of a link that works */
+#define VX_PATH_RETURN_MS 5000	 /* ... the data go back to a better link that has answered for so long */
+#define VX_PATH_LASTING_MS 10000 /* ... by then Corosync has usually noticed a dead link too */
+#define VX_LINKS_POLL_MS 2000	 /* R37: between two queries of Corosync's links, while a node exports disks */
+#define VX_SIDE_REPORT_MS 1000	 /* T35: between two reports of a member, while any member cannot reach a host */
+#define VX_SIDE_SETTLE_MS 4000	 /* ... the reports stay the same for so long before the master chooses a side */
+#define VX_SIDE_WRITING_MS 30000 /* ... a node counts as writing for so long after a write */
 #define VX_LINK_RETRY_MS 1000	 /* ... and is tried again at least this often */
 #define VX_HANDSHAKE_MS 3000	 /* ... each message of its handshake arrives within this time */
 #define VX_LEAVE_ASK_MS 250	 /* R32: a node with exported disks asks this often whether it may leave, */

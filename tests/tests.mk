@@ -127,7 +127,7 @@ check-crash: ## kill, cut off and pause daemons at each row of tests/crash/matri
 check-faults: build stage ## break the product in many ways, to show that each check of the demo can fail
 	$(Q)tests/story/faults
 
-FUZZ_SRC := tests/fuzz/fuzz_export.c $(addprefix volio/net/,session.c stream.c wire.c) volio/config/disk_error.c base/format/remote_path.c
+FUZZ_SRC := tests/fuzz/fuzz_export.c $(addprefix volio/net/,session.c stream.c tls.c wire.c) volio/config/disk_error.c base/format/remote_path.c
 fuzz: build ## run libFuzzer on what vxiod reads from other nodes; FUZZ_SECONDS=60
 	$(Q)tests/deps clang libclang-rt-dev && mkdir -p $(B)/fuzz/corpus
 	$(Q)clang $(CPPFLAGS) -D_GNU_SOURCE -g -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all -o $(B)/fuzz/export $(FUZZ_SRC) \
@@ -146,6 +146,7 @@ check-ansible: ## run the playbooks of the Ansible collection against two nodes
 
 bench: build stage ## measure the data path and the cluster beside their peers
 	$(Q)tests/bench/bench
+	$(Q)tests/bench/links
 
 bench-san: build stage ## measure large volumes, a large disk group, instant snapshots, hanging disks, applications and backups
 	$(Q)for part in large log group instant disks application; do tests/bench/bench --only $$part || exit; done

@@ -29,6 +29,7 @@
 #include "vxconfigd/monitor/heal.h"
 #include "vxconfigd/monitor/iod_events.h"
 #include "vxconfigd/monitor/lookout.h"
+#include "vxconfigd/monitor/sides.h"
 #include "vxconfigd/reset.h"
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/group/shelf.h"
@@ -168,8 +169,12 @@ static void on_peer(void *ctx, uint32_t nodeid, bool up)
 
 static void on_peers(void *ctx, const Vx__Peers *peers)
 {
-	disk_set_peers(((struct configd *)ctx)->disks, peers);
-	lookout_soon(ctx);
+	struct configd *configd = ctx;
+
+	configd->cluster.has_key |= peers->has_key;
+	disk_set_peers(configd->disks, peers);
+	lookout_soon(configd);
+	sides_check(configd);
 }
 
 static void on_clust_lost(void *ctx)

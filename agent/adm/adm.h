@@ -10,6 +10,7 @@ struct adm_options {
 	const char *private_group;   /* NULL: not given */
 	bool verbose, json, cancel, serve, stop, shared, dry_run, opens, disks, yields, force;
 	const char *dgid;	     /* NULL: not given */
+	const char *read, *except;   /* lists of volumes; NULL: not given */
 	unsigned int join_timeout_s; /* 0: vxclustd's own */
 	unsigned int timeout_s;	     /* 0: no limit */
 };

@@ -3,20 +3,26 @@
 #include "agent/adm/adm_resource.h"
 
 #include <errno.h>
+#include <sys/param.h>
 #include <unistd.h>
 
+#include "agent/adm/adm_monitor.h"
 #include "base/errors.h"
 #include "base/ipc/ipc.h"
 #include "base/ipc/ipc_utility.h"
 #include "base/loop.h"
 #include "base/paths.h"
 #include "base/proto.h"
+#include "base/text.h"
 #include "base/timeouts.h"
 
 #define QUESTIONS_MAX 6
 
 struct inquiry {
 	struct resource_facts facts;
+	const struct adm_options *options;
+	unsigned int time_ms; /* for all answers of one round */
+	uint64_t last_ms;     /* when the last round must have ended */
 	uint64_t end_ms;
 	Vx__Ipc *answer[QUESTIONS_MAX];
 	size_t answer_count;
@@ -133,31 +139,85 @@ static void ask_about_group(struct inquiry *inquiry, bool disks)
 	}
 }
 
+static void inquiry_forget(struct inquiry *inquiry)
+{
+	const struct resource_facts *facts = &inquiry->facts;
+
+	while (inquiry->answer_count > 0) {
+		proto_free(inquiry->answer[--inquiry->answer_count]);
+	}
+	inquiry->facts = (struct resource_facts){ .group = facts->group,
+						  .dgid = facts->dgid,
+						  .volume = facts->volume };
+}
+
+static const struct resource_facts *inquiry_run(void *ctx, bool with_disks)
+{
+	struct inquiry *inquiry = ctx;
+	const uint64_t now_ms = clock_ms();
+
+	inquiry_forget(inquiry);
+	inquiry->end_ms =
+		with_disks ? inquiry->last_ms : MIN(inquiry->last_ms, now_ms + inquiry->time_ms);
+
+	const unsigned int time_ms =
+		(unsigned int)(MAX(inquiry->end_ms, now_ms + VX_RESOURCE_LEAST_MS) - now_ms);
+
+	adm_daemons_ask(inquiry->facts.daemon, time_ms,
+			time_ms > VX_RESOURCE_MS ? (double)time_ms / VX_RESOURCE_MS : 1);
+	ask_clustd(inquiry);
+	ask_iod(inquiry, inquiry->options->opens || inquiry->facts.volume != NULL);
+	inquiry->facts.mode = ask_configd(inquiry, "vxdctl", "mode", "");
+	if (inquiry->facts.group != NULL) {
+		ask_about_group(inquiry, with_disks);
+	}
+	return &inquiry->facts;
+}
+
+static void inquiry_monitor(struct inquiry *inquiry)
+{
+	const struct monitor_job job = { .volumes = inquiry->options->read,
+					 .except = inquiry->options->except,
+					 .end_ms = inquiry->last_ms,
+					 .ask = inquiry_run,
+					 .ctx = inquiry };
+	char text[4 * VX_REASON_MAX];
+
+	inquiry->time_ms /= 3;
+
+	const struct monitor_verdict verdict = monitor_run(&job);
+
+	text_escape(verdict.text, text, sizeof(text));
+	resource_print(stdout, &inquiry->facts);
+	printf("verdict=%s\nverdict_text=%s\n", monitor_result_word(verdict.result), text);
+}
+
 int adm_resourcestate(const struct adm_options *options, int count, char **word)
 {
-	unsigned int time_ms = options->timeout_s > 0 ? options->timeout_s * 1000 : VX_RESOURCE_MS;
+	const unsigned int default_ms = options->read != NULL ? 3 * VX_RESOURCE_MS : VX_RESOURCE_MS;
+	const unsigned int time_ms = options->timeout_s > 0 ? options->timeout_s * 1000 : default_ms;
 	struct inquiry inquiry = { .facts = { .group = count > 0 ? word[0] : NULL,
 					      .volume = count > 1 ? word[1] : NULL,
 					      .dgid = options->dgid },
-				   .end_ms = clock_ms() + time_ms };
+				   .options = options,
+				   .time_ms = time_ms,
+				   .last_ms = clock_ms() + time_ms };
 
 	if (count == 0 && (options->dgid != NULL || options->disks)) {
 		return adm_error(ADM_USAGE, "resourcestate: --dgid and --disks need a disk group");
 	}
+	if ((count == 0 && options->read != NULL) || (options->read == NULL && options->except != NULL)) {
+		return adm_error(ADM_USAGE,
+				 "resourcestate: --read needs a disk group, and --except needs --read");
+	}
 	if (access(path_run_dir(), X_OK) != 0 && errno == EACCES) {
 		return adm_error(ADM_PERMISSION);
 	}
-	adm_daemons_ask(inquiry.facts.daemon, time_ms,
-			time_ms > VX_RESOURCE_MS ? (double)time_ms / VX_RESOURCE_MS : 1);
-	ask_clustd(&inquiry);
-	ask_iod(&inquiry, options->opens || count > 1);
-	inquiry.facts.mode = ask_configd(&inquiry, "vxdctl", "mode", "");
-	if (count > 0) {
-		ask_about_group(&inquiry, options->disks);
+	if (options->read != NULL) {
+		inquiry_monitor(&inquiry);
+	} else {
+		resource_print(stdout, inquiry_run(&inquiry, options->disks));
 	}
-	resource_print(stdout, &inquiry.facts);
-	for (size_t i = 0; i < inquiry.answer_count; i++) {
-		proto_free(inquiry.answer[i]);
-	}
+	inquiry_forget(&inquiry);
 	return 0;
 }

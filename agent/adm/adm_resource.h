@@ -27,6 +27,9 @@ adm_verb_fn adm_resourcestate;
 
 /* Returns the entry of the named group in the reply, or NULL. The reply may be NULL. */
 const Vx__GroupInfo *resource_find_group(const Vx__Reply *reply, const char *name);
+/* Returns NULL if there is none. */
+const Vx__Vol *resource_find_volume(const Vx__Config *config, const char *name);
+bool resource_is_reconfiguring(const struct resource_facts *facts);
 /* Prints the keys that vxclustadm(8) lists. It also checks that the volume's device exists. */
 void resource_print(FILE *out, const struct resource_facts *facts);
 

@@ -8,9 +8,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "agent/adm/volume_access.h"
 #include "base/format/cow_size.h"
 #include "base/errors.h"
-#include "base/model/availability.h"
 #include "base/model/volume.h"
 
 #define TEXT_SIZE 1024
@@ -18,9 +18,6 @@
 
 /* No release has a field for this state, only the reason of a disabled group. */
 #define REASON_RESTARTED "vxconfigd was started again"
-
-/* These bits tell whether another node can access a disk that this node cannot. */
-enum { ACCESS_NO_NODE = 1, ACCESS_OTHER_NODE = 2, ACCESS_UNKNOWN = 4 };
 
 /* A value stays on its line, whatever a process or a device is called. */
 __attribute__((format(printf, 2, 3))) static void append(FILE *out, const char *format, ...)
@@ -88,6 +85,11 @@ static void print_daemons(FILE *out, const struct resource_facts *facts)
 	}
 }
 
+bool resource_is_reconfiguring(const struct resource_facts *facts)
+{
+	return facts->node != NULL && facts->node->reconfig[0] != '\0';
+}
+
 static void print_node(FILE *out, const struct resource_facts *facts)
 {
 	static const char *const word[] = {
@@ -107,7 +109,7 @@ static void print_node(FILE *out, const struct resource_facts *facts)
 		PRINT_LINE(out, "node=%s", facts->daemon[ADM_CLUSTD].pid == 0 ? "out" : "unknown");
 		print_no_answer(out, "node", facts, ADM_CLUSTD);
 	}
-	PRINT_LINE(out, "reconfiguring=%s", yes_no(node != NULL && node->reconfig[0] != '\0'));
+	PRINT_LINE(out, "reconfiguring=%s", yes_no(resource_is_reconfiguring(facts)));
 }
 
 static const Vx__ModeInfo *mode_of(const struct resource_facts *facts)
@@ -192,6 +194,16 @@ const Vx__GroupInfo *resource_find_group(const Vx__Reply *reply, const char *nam
 	return NULL;
 }
 
+const Vx__Vol *resource_find_volume(const Vx__Config *config, const char *name)
+{
+	for_each_volume (vol, config) {
+		if (strcmp(vol->name, name) == 0) {
+			return vol;
+		}
+	}
+	return NULL;
+}
+
 /* Returns an imported group that has only one of the name and the id, or NULL. */
 static const Vx__Dg *find_other(const struct resource_facts *facts)
 {
@@ -222,6 +234,9 @@ static void print_imported(FILE *out, const Vx__GroupInfo *group)
 	PRINT_LINE(out, "activation=%s",
 		   activation < VX_COUNT_OF(word) ? word[activation] : "unknown");
 	PRINT_LINE(out, "awaits_disks=%s", yes_no(group->awaits_disks));
+	if (group->cut_off[0] != '\0') {
+		PRINT_LINE(out, "cut_off=%s", group->cut_off);
+	}
 }
 
 static void print_group(FILE *out, const struct resource_facts *facts)
@@ -372,60 +387,6 @@ static void print_volume(FILE *out, const struct resource_facts *facts, const Vx
 
 /* ---- its disks ---- */
 
-/* Returns 0 if this node can access the disk. */
-static uint8_t disk_access(const Vx__Reply *reply, const Vx__Dm *dm)
-{
-	bool missing = false;
-	uint8_t access = ACCESS_UNKNOWN;
-
-	for (size_t i = 0; i < reply->n_disk && !dm->removed; i++) {
-		missing |= strcmp(reply->disk[i]->diskid, dm->diskid) == 0 &&
-			   reply->disk[i]->device[0] == '\0';
-	}
-	for (size_t i = 0; missing && i < reply->n_node; i++) {
-		const Vx__IodReport *report = reply->node[i]->io;
-
-		for (size_t k = 0; report != NULL && k < report->n_path; k++) {
-			if (strcmp(report->path[k]->diskid, dm->diskid) == 0) {
-				return ACCESS_OTHER_NODE;
-			}
-		}
-		access = report != NULL ? ACCESS_NO_NODE : access;
-	}
-	return missing ? access : 0;
-}
-
-static bool is_stale(const Vx__Plex *plex)
-{
-	return !plex_is_empty(plex) && !plex_is_up_to_date(plex) && !plex_is_valid_log(plex);
-}
-
-/* Adds the access to a subdisk's disk to its top volume. No node can read a stale plex (V79). */
-static void access_add(const Vx__Config *config, const Vx__Sd *sd, uint8_t of_disk, uint8_t *access)
-{
-	const Vx__Plex *plex = subdisk_plex(config, sd);
-
-	if (plex != NULL && (of_disk != ACCESS_OTHER_NODE || !is_stale(plex))) {
-		const Vx__Vol *vol = plex_volume(config, plex);
-		uint64_t rid = vol != NULL && vol->upper_rid != 0 ? vol->upper_rid : plex->vol_rid;
-
-		access[record_index(config, RECORD_VOL, rid)] |= of_disk;
-	}
-}
-
-/* V141: a volume also needs the disks of the volumes that it depends on. */
-static uint8_t access_with_dependencies(const Vx__Config *config, const Vx__Vol *vol,
-					const uint8_t *access)
-{
-	const struct dependencies dependencies = volume_dependencies(config, vol);
-	uint8_t sum = 0;
-
-	for (size_t i = 0; i < dependencies.count; i++) {
-		sum |= access[dependencies.index[i]];
-	}
-	return sum;
-}
-
 static void print_with_access(FILE *out, const char *key, const Vx__Config *config,
 			      const uint8_t *access, uint8_t wanted)
 {
@@ -433,7 +394,7 @@ static void print_with_access(FILE *out, const char *key, const Vx__Config *conf
 
 	append(out, "%s=", key);
 	for_each_volume (vol, config) {
-		if (access_with_dependencies(config, vol, access) == wanted &&
+		if (volume_access_of(config, vol, access) == wanted &&
 		    vol->upper_rid == 0) {
 			append(out, "%s%s", separator, vol->name);
 			separator = " ";
@@ -443,25 +404,12 @@ static void print_with_access(FILE *out, const char *key, const Vx__Config *conf
 }
 
 /* A volume is lost if no node can access one of its disks, and no node is better off than this. */
-static void print_access(FILE *out, const Vx__Reply *reply, const Vx__Config *config)
+static void print_access(FILE *out, const Vx__Reply *reply, const Vx__GroupInfo *group)
 {
-	uint8_t *access = calloc(config->n_vol + 1, sizeof(*access));
+	uint8_t *access = volume_access_collect(reply, group);
 
-	if (access == NULL) {
-		abort();
-	}
-	for_each_disk (dm, config) {
-		uint8_t of_disk = disk_access(reply, dm);
-
-		if (of_disk == 0) {
-			continue;
-		}
-		for_each_subdisk_on (sd, config, dm) {
-			access_add(config, sd, of_disk, access);
-		}
-	}
-	print_with_access(out, "lost_volumes", config, access, ACCESS_NO_NODE);
-	print_with_access(out, "accessible_volumes", config, access, 0);
+	print_with_access(out, "lost_volumes", group->config, access, ACCESS_NO_NODE);
+	print_with_access(out, "accessible_volumes", group->config, access, 0);
 	free(access);
 }
 
@@ -522,7 +470,7 @@ void resource_print(FILE *out, const struct resource_facts *facts)
 		print_volume(out, facts, detailed);
 	}
 	if (facts->disks != NULL && listed != NULL) {
-		print_access(out, facts->disks, listed->config);
+		print_access(out, facts->disks, listed);
 	} else if (facts->disks != NULL) {
 		print_lock_hosts(out, facts);
 	}

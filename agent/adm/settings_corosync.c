@@ -13,6 +13,7 @@
 #include <json-c/json_object.h>
 
 #include "base/facts.h"
+#include "base/paths.h"
 #include "base/timeouts.h"
 
 /* The defaults of corosync.conf(5). */
@@ -125,6 +126,11 @@ static void corosync_add_links(const struct json_object *keys, struct json_objec
 		links += !fact_is(keys, key, "");
 	}
 	fact_set_number(facts, "links", links);
+	if (!fact_is(keys, "totem.keyfile", "")) {
+		fact_set_text(facts, "key_file", "%s", fact_text(keys, "totem.keyfile"));
+	} else if (fact_is(keys, "totem.key", "")) {
+		fact_set_text(facts, "key_file", PATH_COROSYNC_KEY);
+	}
 }
 
 /* Frees the keys. */

@@ -15,6 +15,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include <linux/pkt_sched.h>
+
 #include "base/timeouts.h"
 
 static int socket_fail(int fd)
@@ -32,8 +34,7 @@ static int option_set(int fd, int level, int name, int value)
 	return setsockopt(fd, level, name, &value, sizeof(value));
 }
 
-/* An accepted socket inherits these options from its listener. */
-static int tcp_create(const char *address, uint16_t port, struct sockaddr_storage *out_name,
+static int name_parse(const char *address, uint16_t port, struct sockaddr_storage *out_name,
 		      socklen_t *out_length)
 {
 	const struct addrinfo hints = { .ai_flags = AI_NUMERICHOST | AI_NUMERICSERV,
@@ -43,11 +44,22 @@ static int tcp_create(const char *address, uint16_t port, struct sockaddr_storag
 
 	snprintf(service, sizeof(service), "%u", port);
 	if (getaddrinfo(address, service, &hints, &found) != 0) {
-		return -EADDRNOTAVAIL;
+		errno = EADDRNOTAVAIL;
+		return -1;
 	}
 	memcpy(out_name, found->ai_addr, found->ai_addrlen);
 	*out_length = found->ai_addrlen;
 	freeaddrinfo(found);
+	return 0;
+}
+
+/* An accepted socket inherits these options from its listener. */
+static int tcp_create(const char *address, uint16_t port, struct sockaddr_storage *out_name,
+		      socklen_t *out_length)
+{
+	if (name_parse(address, port, out_name, out_length) != 0) {
+		return -EADDRNOTAVAIL;
+	}
 
 	const int fd = socket(out_name->ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 
@@ -55,7 +67,7 @@ static int tcp_create(const char *address, uint16_t port, struct sockaddr_storag
 	    option_set(fd, SOL_SOCKET, SO_KEEPALIVE, 1) != 0 ||
 	    option_set(fd, IPPROTO_TCP, TCP_KEEPIDLE, 1) != 0 ||
 	    option_set(fd, IPPROTO_TCP, TCP_KEEPINTVL, 1) != 0 ||
-	    option_set(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, VX_LINK_SILENT_MS) != 0) {
+	    option_set(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, VX_PATH_SILENT_MS) != 0) {
 		return socket_fail(fd);
 	}
 	return fd;
@@ -75,8 +87,21 @@ int socket_listen_tcp(const char *address, uint16_t port)
 	return fd;
 }
 
+/* The connect chooses the port, so that connections to different hosts can share one. */
+static int source_bind(int fd, const char *address)
+{
+	struct sockaddr_storage name;
+	socklen_t length = 0;
+
+	if (address[0] == '\0') {
+		return 0;
+	}
+	(void)option_set(fd, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, 1);
+	return name_parse(address, 0, &name, &length) ?: bind(fd, (struct sockaddr *)&name, length);
+}
+
 /* Some kernels give io_uring EAGAIN for a socket with O_NONBLOCK, so only the connect has it. */
-int socket_connect_tcp(const char *address, uint16_t port)
+int socket_connect_tcp(const char *own_address, const char *address, uint16_t port)
 {
 	const struct linger drop_unsent = { .l_onoff = 1 };
 	struct sockaddr_storage name;
@@ -85,6 +110,7 @@ int socket_connect_tcp(const char *address, uint16_t port)
 
 	if (fd >= 0 &&
 	    (setsockopt(fd, SOL_SOCKET, SO_LINGER, &drop_unsent, sizeof(drop_unsent)) != 0 ||
+	     source_bind(fd, own_address) != 0 ||
 	     (connect(fd, (struct sockaddr *)&name, length) != 0 && errno != EINPROGRESS) ||
 	     fcntl(fd, F_SETFL, 0) != 0)) {
 		return socket_fail(fd);
@@ -134,6 +160,24 @@ int socket_accept(int listener)
 	const int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
 
 	return fd >= 0 ? fd : -errno;
+}
+
+void socket_peer_address(int fd, char out_address[SOCKET_ADDRESS_SIZE])
+{
+	struct sockaddr_storage name;
+	socklen_t length = sizeof(name);
+
+	if (getpeername(fd, (struct sockaddr *)&name, &length) != 0 ||
+	    getnameinfo((struct sockaddr *)&name, length, out_address, SOCKET_ADDRESS_SIZE, NULL, 0,
+			NI_NUMERICHOST) != 0) {
+		out_address[0] = '\0';
+	}
+}
+
+void socket_limit(int fd, uint32_t bytes)
+{
+	(void)option_set(fd, SOL_SOCKET, SO_SNDBUF, (int)bytes);
+	(void)option_set(fd, SOL_SOCKET, SO_PRIORITY, TC_PRIO_BULK);
 }
 
 static ssize_t receive_with(int fd, void *data, size_t length, int flags)

@@ -23,10 +23,14 @@ int socket_accept(int listener);
 
 /*
  * Does not wait: a failure shows at the first receive. The connection ends with -ETIMEDOUT when the
- * other host has not answered for VX_LINK_SILENT_MS.
+ * other host has not answered for VX_PATH_SILENT_MS. own_address may be "".
  */
-int socket_connect_tcp(const char *address, uint16_t port);
+int socket_connect_tcp(const char *own_address, const char *address, uint16_t port);
 int socket_connect_local(const char *path);
+/* Gives the numeric address of the other end, or "" if the connection has ended. */
+void socket_peer_address(int fd, char out_address[SOCKET_ADDRESS_SIZE]);
+/* Limits the send buffer, and with it the bytes that the connection has in the network. */
+void socket_limit(int fd, uint32_t bytes);
 
 /* Returns the bytes that have arrived, -EAGAIN if there are none, and -ECONNRESET at the end. */
 ssize_t socket_receive(int fd, void *data, size_t length);

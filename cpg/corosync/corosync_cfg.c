@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* libcfg: requests to shut Corosync down, and the addresses of its links. */
+/* libcfg: requests to shut Corosync down. */
 #include "cpg/corosync/corosync_cfg.h"
 
 #include <errno.h>
-#include <netdb.h>
 #include <poll.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include <corosync/cfg.h>
 
 #include "base/errors.h"
-
-#define LINKS_MAX 8
 
 struct corosync_cfg {
 	struct loop *loop;
@@ -97,25 +93,4 @@ void corosync_cfg_destroy(struct corosync_cfg *cfg)
 	}
 	corosync_cfg_finalize(cfg->handle);
 	free(cfg);
-}
-
-int corosync_cfg_address(const struct corosync_cfg *cfg, uint32_t nodeid, int link,
-			 char *out_address, size_t size)
-{
-	corosync_cfg_node_address_t found[LINKS_MAX];
-	struct sockaddr_storage name = { 0 };
-	int count = 0;
-
-	if (corosync_cfg_get_node_addrs(cfg->handle, nodeid, LINKS_MAX, &count, found) != CS_OK) {
-		return -VX_E_AGAIN;
-	}
-	link = link < 0 ? count - 1 : link;
-	if (link < 0 || link >= count) {
-		return -VX_E_NOTFOUND;
-	}
-	memcpy(&name, found[link].address, sizeof(found[link].address));
-	return getnameinfo((struct sockaddr *)&name, sizeof(name), out_address, (socklen_t)size,
-			   NULL, 0, NI_NUMERICHOST) == 0
-		       ? 0
-		       : -VX_E_NOTFOUND;
 }

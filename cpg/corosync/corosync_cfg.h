@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Corosync asks its clients before it shuts down. Only this module calls libcfg. */
+/* Corosync asks its clients before it shuts down. */
 #ifndef VX_CPG_COROSYNC_CFG_H
 #define VX_CPG_COROSYNC_CFG_H
 
 #include <stdbool.h>
-#include <stddef.h>
 
 #include "base/loop.h"
 
@@ -19,11 +18,5 @@ struct corosync_cfg;
 int corosync_cfg_create(struct loop *loop, void (*shutdown)(void *ctx, bool forced), void *ctx,
 			struct corosync_cfg **out_cfg);
 void corosync_cfg_destroy(struct corosync_cfg *cfg);
-/*
- * Finds the numeric address of a node on the link at that place among its links, or with -1 on the
- * last one. Returns 0, -VX_E_AGAIN, or -VX_E_NOTFOUND if there is no such link.
- */
-int corosync_cfg_address(const struct corosync_cfg *cfg, uint32_t nodeid, int link,
-			 char *out_address, size_t size);
 
 #endif

@@ -172,6 +172,7 @@ uint32_t cluster_node_place(const struct cluster_info *info, uint32_t nodeid)
 #define TIMING_PREFIX "runtime.config.totem."
 #define TIMING_TOKEN TIMING_PREFIX "token"
 #define TIMING_CONSENSUS TIMING_PREFIX "consensus"
+#define RELOAD_KEY "config.reload_in_progress"
 #define QDEVICE_PREFIX "quorum.device."
 #define QDEVICE_MODEL QDEVICE_PREFIX "model"
 #define QDEVICE_SYNC QDEVICE_PREFIX "sync_timeout"
@@ -183,6 +184,7 @@ struct corosync_timing {
 	uint32_t token_ms, consensus_ms;
 	bool has_qdevice;
 	uint32_t qdevice_sync_ms;
+	uint32_t reloads;
 	void (*changed)(void *ctx);
 	void *ctx;
 };
@@ -203,6 +205,11 @@ uint32_t corosync_timing_vote_ms(const struct corosync_timing *timing)
 	return stall_ms > ring_ms ? stall_ms - (uint32_t)ring_ms : 0;
 }
 
+uint32_t corosync_timing_reloads(const struct corosync_timing *timing)
+{
+	return timing->reloads;
+}
+
 /* The notification carries the value. A query would block while Corosync stalls. */
 static void timing_on_key(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
 			  const char *key, struct cmap_notify_value value,
@@ -213,6 +220,9 @@ static void timing_on_key(cmap_handle_t handle, cmap_track_handle_t track, int32
 	(void)handle;
 	(void)track;
 	(void)old_value;
+	if (strcmp(key, RELOAD_KEY) == 0 && value.len == 1) {
+		timing->reloads += *(const uint8_t *)value.data == 0;
+	}
 	if (strcmp(key, QDEVICE_MODEL) == 0) {
 		timing->has_qdevice = event != CMAP_TRACK_DELETE;
 	}
@@ -275,6 +285,10 @@ static cs_error_t timing_track(struct corosync_timing *timing)
 					  CMAP_TRACK_ADD | CMAP_TRACK_MODIFY | CMAP_TRACK_PREFIX,
 					  timing_on_key, timing, &track);
 
+	if (error == CS_OK) {
+		error = cmap_track_add(timing->handle, RELOAD_KEY, CMAP_TRACK_ADD | CMAP_TRACK_MODIFY,
+				       timing_on_key, timing, &track);
+	}
 	if (error == CS_OK) {
 		error = cmap_get_uint32(timing->handle, TIMING_TOKEN, &timing->token_ms);
 	}

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* libcmap, met here only: what Corosync knows of the cluster (names, node ids, addresses, time-outs). */
+/* libcmap: what Corosync knows of the cluster (names, node ids, addresses, time-outs). */
 #ifndef VX_CPG_COROSYNC_CMAP_H
 #define VX_CPG_COROSYNC_CMAP_H
 
@@ -54,5 +54,7 @@ void corosync_timing_destroy(struct corosync_timing *timing);
 uint32_t corosync_timing_stall_ms(const struct corosync_timing *timing);
 /* Returns the part of the stall that is the wait for that vote. */
 uint32_t corosync_timing_vote_ms(const struct corosync_timing *timing);
+/* Returns how many reloads of corosync.conf have ended. changed() is called for them too. */
+uint32_t corosync_timing_reloads(const struct corosync_timing *timing);
 
 #endif

@@ -12,6 +12,7 @@
 #include "base/fault.h"
 #include "base/log.h"
 #include "base/proto.h"
+#include "base/text.h"
 
 #define NODE_END_MS 1500 /* after an abort: what was spawned gets going, answers go out */
 
@@ -185,8 +186,11 @@ static void fx_gone(struct node *node, const struct view_effect *effect)
 {
 	bool failed = effect->u.how != VIEW_CLEAN;
 
-	log_notice("node=%s is out of the cluster: %s", node_self_name(node), effect->text);
 	snprintf(node->reason, sizeof(node->reason), "%s", effect->text);
+	if (node->links.trouble[0] != '\0' && (failed || effect->may_pass_ms > 0)) {
+		text_append(node->reason, sizeof(node->reason), ". %s", node->links.trouble);
+	}
+	log_notice("node=%s is out of the cluster: %s", node_self_name(node), node->reason);
 	node_join_gone(node, failed, node->reason);
 	node_store_reason(node, node->reason);
 	node_work_cancel_all(node);
@@ -655,7 +659,7 @@ void node_destroy(struct node *node)
 	for (size_t i = 0; i < VX_COUNT_OF(node->asked); i++) {
 		proto_free(node->asked[i]);
 	}
-	if (!node->store.busy) {
+	if (node->store.worker == NULL || worker_pending(node->store.worker) == 0) {
 		node_store_free(node);
 		free(node);
 	}

@@ -293,7 +293,7 @@ void node_client_registered(struct node *node, enum node_client client)
 	registered.fencing = node->fencing;
 	registered.let_go = view_has_let_go(node->core);
 	registered.ring_timing = &timing;
-	registered.has_key = node->exports.has_key;
+	registered.has_key = node->links.keys.count > 0;
 	msg.body_case = VX__IPC__BODY_REGISTERED;
 	msg.registered = &registered;
 	node_client_tell(node, client, &msg);
@@ -357,6 +357,7 @@ static void client_up(struct node *node, enum node_client client, struct ipc_pee
 		 ipc_peer_pid(peer));
 	if (client == NODE_IOD) {
 		node->iod_clean = reg->clean;
+		node->exports.iod_has_links = reg->has_links;
 	} else {
 		node->configd_rounds = reg->rounds;
 		node_configd_registered(node);
@@ -499,6 +500,8 @@ static void client_on_message(void *ctx, struct ipc_peer *peer, const Vx__Ipc *m
 		node->configd_stopped = msg->port_event->clean;
 	} else if (msg->body_case == VX__IPC__BODY_EXPORTS) {
 		node_exports_set_own(node, msg->exports);
+	} else if (msg->body_case == VX__IPC__BODY_DATA_LINKS) {
+		node_links_on_report(node, msg->data_links);
 	} else if (msg->body_case == VX__IPC__BODY_RECONF_ASK) {
 		struct view_event event = { .type = VE_RECONF,
 					    .reason = msg->reconf_ask->reason,

@@ -6,50 +6,121 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
 #include "cpg/node/node_inner.h"
-
-#define ADDRESS_RETRY_MS 100
 
 static bool exports_are_any(const Vx__Exports *exports)
 {
 	return exports != NULL && exports->n_disk > 0;
 }
 
+static struct link_order own_order(const struct node *node)
+{
+	const char *setting = conf_get(node->conf, CONF_data_link);
+
+	return link_order_own(&node->links.known, node->info.self,
+			      strcmp(setting, "auto") == 0 ? LINK_ORDER_AUTO : setting[0] - '0');
+}
+
+/* ---- the other nodes ---- */
+
+/* A node without exports announces its links and keys too, because it connects to the hosts. */
+static void exports_announce(struct node *node, bool repeats)
+{
+	struct node_exports *all = &node->exports;
+	struct link_order order = own_order(node);
+	Vx__Exports exports = all->own != NULL ? *all->own : (Vx__Exports)VX__EXPORTS__INIT;
+	uint64_t key_id[DATA_KEYS_MAX];
+	Vx__Cpg msg = VX__CPG__INIT;
+
+	if (node->cpg == NULL) {
+		return;
+	}
+	if (order.count > 0) {
+		exports.address = (char *)link_address(&node->links.known, node->info.self,
+						       order.number[0]);
+	}
+	exports.n_disk = order.is_unknown ? 0 : exports.n_disk;
+	exports.port = conf_get_number(node->conf, CONF_data_port);
+	if (all->iod_has_links) {
+		exports.has_links = true;
+		exports.link = order.number;
+		exports.n_link = order.count;
+		exports.key_id = key_id;
+		exports.n_key_id = data_keys_list(&node->links.keys, key_id);
+	}
+	if (!repeats && all->announced != NULL && proto_equal(all->announced, &exports)) {
+		return;
+	}
+	if (order.is_unknown && exports_are_any(all->own)) {
+		log_err("this node exports no disk: Corosync has no link for data_link = %s in "
+			"vxha.conf",
+			conf_get(node->conf, CONF_data_link));
+	}
+	proto_free(all->announced);
+	all->announced = proto_clone(&exports);
+	msg.body_case = VX__CPG__BODY_EXPORTS;
+	msg.exports = &exports;
+	node_cast(node, &msg);
+}
+
 /* ---- the local clients ---- */
+
+static Vx__Encryption encryption_of(const struct node *node)
+{
+	const char *setting = conf_get(node->conf, CONF_data_encryption);
+
+	if (strcmp(setting, "on") == 0) {
+		return VX__ENCRYPTION__ENCRYPTION_ON;
+	}
+	return strcmp(setting, "auto") == 0 && node->links.known.is_encrypted
+		       ? VX__ENCRYPTION__ENCRYPTION_AUTO
+		       : VX__ENCRYPTION__ENCRYPTION_OFF;
+}
+
+static Vx__Peer *peer_describe(struct node *node, const struct node_peer *known)
+{
+	const struct link_order order = own_order(node);
+	Vx__Peer *peer = PROTO_NEW(vx__peer, Vx__Peer);
+
+	peer->nodeid = known->id.nodeid;
+	proto_string_set(&peer->name, node_name(node, peer->nodeid));
+	peer->serial = known->serial;
+	peer->exports = known->exports != NULL ? proto_clone(known->exports) : NULL;
+	peer->key_error = data_keys_judge(&node->links.keys, known->exports);
+	link_order_describe(&node->links.known, node->info.self, &order, peer);
+	return peer;
+}
 
 static void peers_send(struct node *node, enum node_client client)
 {
 	const struct node_exports *all = &node->exports;
-	Vx__Peer peer[VX_COUNT_OF(all->peer)], *list[VX_COUNT_OF(all->peer)];
-	uint8_t key[COROSYNC_KEY_MAX];
-	Vx__Peers peers = VX__PEERS__INIT;
+	const struct data_key *key = data_keys_in_use(&node->links.keys);
 	Vx__Ipc msg = VX__IPC__INIT;
 
 	if (node->client[client] == NULL) {
 		return;
 	}
+	msg.body_case = VX__IPC__BODY_PEERS;
+	msg.peers = PROTO_NEW(vx__peers, Vx__Peers);
 	for (size_t i = 0; all->is_in_use && i < all->peer_count; i++) {
 		if (all->peer[i].serial != 0) {
-			peer[i] = (Vx__Peer)VX__PEER__INIT;
-			peer[i].nodeid = all->peer[i].id.nodeid;
-			peer[i].name = (char *)node_name(node, peer[i].nodeid);
-			peer[i].serial = all->peer[i].serial;
-			peer[i].exports = all->peer[i].exports;
-			list[peers.n_peer++] = &peer[i];
+			PROTO_ADD(msg.peers->peer, msg.peers->n_peer,
+				  peer_describe(node, &all->peer[i]));
 		}
 	}
-	peers.peer = list;
-	peers.self = node->info.self;
-	if (client == NODE_IOD && all->is_in_use) {
-		peers.key = (ProtobufCBinaryData){ corosync_cmap_key(key), key };
+	msg.peers->self = node->info.self;
+	msg.peers->encryption = encryption_of(node);
+	msg.peers->has_key = key != NULL;
+	/* V199: an older vxiod would use the key without the encryption that is required. */
+	if (client == NODE_IOD && all->is_in_use && key != NULL &&
+	    (all->iod_has_links || msg.peers->encryption != VX__ENCRYPTION__ENCRYPTION_ON)) {
+		msg.peers->key = (ProtobufCBinaryData){ key->length, (uint8_t *)key->bytes };
 	}
-	msg.body_case = VX__IPC__BODY_PEERS;
-	msg.peers = &peers;
 	node_client_tell(node, client, &msg);
-	explicit_bzero(key, sizeof(key));
+	msg.peers->key = (ProtobufCBinaryData){ 0 };
+	proto_free(msg.peers);
 }
 
 void node_exports_tell(struct node *node, enum node_client client)
@@ -57,6 +128,24 @@ void node_exports_tell(struct node *node, enum node_client client)
 	if (node->exports.is_in_use) {
 		peers_send(node, client);
 	}
+}
+
+static void key_choose(struct node *node)
+{
+	const struct node_exports *all = &node->exports;
+	struct key_holder holder[VX_COUNT_OF(all->peer)];
+	size_t count = 0;
+
+	for (size_t i = 0; i < all->peer_count; i++) {
+		if (all->peer[i].serial != 0) {
+			holder[count++] =
+				(struct key_holder){ all->peer[i].id.nodeid, all->peer[i].exports };
+		}
+	}
+	if (data_keys_choose(&node->links.keys, holder, count)) {
+		log_notice("the data links use another key of Corosync now");
+	}
+	node_links_remember_key(node);
 }
 
 static void peers_publish(struct node *node)
@@ -68,8 +157,24 @@ static void peers_publish(struct node *node)
 	for (size_t i = 0; i < all->peer_count; i++) {
 		all->is_in_use |= all->peer[i].serial != 0 && exports_are_any(all->peer[i].exports);
 	}
+	if (all->is_in_use) {
+		key_choose(node);
+		exports_announce(node, false);
+		node_links_refresh(node);
+	}
 	if (was_in_use || all->is_in_use) {
 		peers_send(node, NODE_IOD);
+		peers_send(node, NODE_CONFIGD);
+	}
+}
+
+void node_exports_on_links(struct node *node, bool has_new_key)
+{
+	if (node->exports.is_in_use || exports_are_any(node->exports.own)) {
+		exports_announce(node, false);
+	}
+	node_exports_tell(node, NODE_IOD);
+	if (has_new_key) {
 		peers_send(node, NODE_CONFIGD);
 	}
 }
@@ -86,58 +191,7 @@ bool node_exports_has_local(const struct node *node)
 	return false;
 }
 
-void node_exports_check_key(struct node *node)
-{
-	uint8_t key[COROSYNC_KEY_MAX];
-
-	node->exports.has_key = corosync_cmap_key(key) > 0;
-	explicit_bzero(key, sizeof(key));
-}
-
-/* ---- the other nodes ---- */
-
-static int address_find(struct node *node)
-{
-	struct node_exports *all = &node->exports;
-	const char *link = conf_get(node->conf, CONF_data_link);
-
-	if (all->address[0] != '\0') {
-		return 0;
-	}
-	return corosync_cfg_address(node->cfg, node->info.self,
-				    strcmp(link, "auto") == 0 ? -1 : link[0] - '0', all->address,
-				    sizeof(all->address));
-}
-
-static void exports_announce(void *ctx)
-{
-	struct node *node = ctx;
-	struct node_exports *all = &node->exports;
-	Vx__Cpg msg = VX__CPG__INIT;
-
-	if (all->own == NULL || node->cpg == NULL) {
-		return;
-	}
-
-	const int error = address_find(node);
-	Vx__Exports exports = *all->own;
-
-	if (error == -VX_E_AGAIN) {
-		loop_timer_set(node->loop, &all->timer, ADDRESS_RETRY_MS, exports_announce, node);
-		return;
-	}
-	if (error != 0) {
-		log_err("this node exports no disk: Corosync has no link for data_link = %s in "
-			"vxha.conf",
-			conf_get(node->conf, CONF_data_link));
-		return;
-	}
-	exports.address = all->address;
-	exports.port = conf_get_number(node->conf, CONF_data_port);
-	msg.body_case = VX__CPG__BODY_EXPORTS;
-	msg.exports = &exports;
-	node_cast(node, &msg);
-}
+/* ---- announcements ---- */
 
 void node_exports_set_own(struct node *node, const Vx__Exports *exports)
 {
@@ -146,7 +200,7 @@ void node_exports_set_own(struct node *node, const Vx__Exports *exports)
 	if (all->own == NULL || !proto_equal(all->own, exports)) {
 		proto_free(all->own);
 		all->own = proto_clone(exports);
-		exports_announce(node);
+		exports_announce(node, false);
 	}
 }
 
@@ -196,10 +250,10 @@ static bool peers_follow_ring(struct node *node, bool has_lost)
 		has_lost |= peer->serial != 0 && !is_there;
 		peer->serial = is_there ? peer->serial ?: ++all->last_serial : 0;
 	}
-	peers_publish(node);
-	if (exports_are_any(all->own)) {
-		exports_announce(node);
+	if (exports_are_any(all->own) || all->is_in_use) {
+		exports_announce(node, true);
 	}
+	peers_publish(node);
 	return has_lost && exports_are_any(all->own);
 }
 
@@ -237,7 +291,7 @@ void node_exports_reset(struct node *node)
 		proto_free(all->peer[--all->peer_count].exports);
 	}
 	all->has_ring = false;
-	all->address[0] = '\0';
-	loop_timer_cancel(&all->timer);
+	proto_free(all->announced);
+	all->announced = NULL;
 	peers_publish(node);
 }

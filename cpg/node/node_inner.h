@@ -14,6 +14,8 @@
 #include "cpg/corosync/corosync_cmap.h"
 #include "cpg/corosync/corosync_cpg.h"
 #include "cpg/corosync/corosync_quorum.h"
+#include "cpg/node/data_keys.h"
+#include "cpg/node/link_order.h"
 #include "cpg/node/names.h"
 #include "cpg/node/node.h"
 #include "cpg/node/packet.h"
@@ -128,14 +130,24 @@ struct node_peer {
 /* Who is in the ring, and which disks each exports (R30). */
 struct node_exports {
 	Vx__Exports *own; /* as vxconfigd has sent them; NULL: it has not */
-	char address[SOCKET_ADDRESS_SIZE];
-	bool has_key;
+	Vx__Exports *announced; /* by this node, since it has joined the CPG group; NULL: nothing */
 	struct node_peer peer[2 * VX_NODES_MAX];
 	size_t peer_count;
 	uint64_t last_serial;
 	bool has_ring;	 /* Corosync has reported one since the join */
 	bool is_in_use;	 /* The clients have a list that is not empty. */
+	bool iod_has_links; /* vxiod is not of release 0.4.0 */
+};
+
+/* The links and the key that Corosync uses (R37). */
+struct node_links {
+	struct corosync_links known;
+	struct links_poll *poll; /* NULL: there is no connection to Corosync */
 	struct loop_timer timer;
+	uint32_t reloads;
+	bool is_key_due; /* Corosync has reloaded since the key was read. */
+	struct data_keys keys;
+	char trouble[VX_REASON_MAX]; /* why vxiod cannot reach some host; "": it reaches all */
 };
 
 struct node {
@@ -173,6 +185,7 @@ struct node {
 	struct pacemaker *pacemaker;
 	struct node_attributes attributes;
 	struct node_exports exports;
+	struct node_links links;
 	bool fencing;	    /* is it enabled */
 	bool fencing_asked; /* Pacemaker has not answered yet */
 	enum pacemaker_answer fencing_answer;
@@ -267,9 +280,23 @@ void node_exports_set_own(struct node *node, const Vx__Exports *exports);
 void node_exports_tell(struct node *node, enum node_client client);
 /* Returns true if this node exports a disk that only it has. */
 bool node_exports_has_local(const struct node *node);
-void node_exports_check_key(struct node *node);
+/* Corosync's links have changed, or it has reloaded its key. */
+void node_exports_on_links(struct node *node, bool has_new_key);
 /* The node has left the CPG group. */
 void node_exports_reset(struct node *node);
+
+/* node_links.c (R37) */
+/* Reads the key before a join, and recalls the one that the node used last. */
+void node_links_read_key(struct node *node);
+/* Reads the links, and follows them from then on. Returns 0, -VX_E_AGAIN or -VX_E_NODAEMON. */
+int node_links_open(struct node *node);
+void node_links_close(struct node *node);
+/* Reads the links soon, and the key too if Corosync has reloaded. */
+void node_links_refresh(struct node *node);
+/* Keeps the key in use for a vxclustd that starts before Corosync's next reload. */
+void node_links_remember_key(const struct node *node);
+/* vxiod has reported the state of its links. */
+void node_links_on_report(struct node *node, const Vx__DataLinks *links);
 
 /* node_shutdown.c: the callback of corosync_cfg_create() (R25) */
 void node_shutdown_requested(void *ctx, bool forced);

@@ -120,6 +120,9 @@ static void node_on_timing(void *ctx)
 	uint32_t stall_ms = corosync_timing_stall_ms(node->timing);
 	uint32_t vote_ms = corosync_timing_vote_ms(node->timing);
 
+	if (corosync_timing_reloads(node->timing) != node->links.reloads) {
+		node_links_refresh(node);
+	}
 	view_set_stall(node->core, stall_ms);
 	if (stall_ms == node->stall_ms && vote_ms == node->vote_ms) {
 		return;
@@ -143,6 +146,7 @@ void node_corosync_close(struct node *node)
 	node->cpg = NULL;
 	node->quorum = NULL;
 	node->timing = NULL;
+	node_links_close(node);
 	node_exports_reset(node);
 }
 
@@ -202,6 +206,9 @@ static int node_start_corosync(struct node *node, char *reason)
 	if (rc == 0) {
 		node_on_timing(node);
 		rc = corosync_cfg_create(node->loop, node_shutdown_requested, node, &node->cfg);
+	}
+	if (rc == 0) {
+		rc = node_links_open(node);
 	}
 	if (rc == 0) {
 		rc = corosync_quorum_create(node->loop, &quorum_ops, node, &node->quorum);
@@ -331,7 +338,7 @@ static void node_start_look(struct node *node)
 	};
 
 	if (node_work_of(node, VX__STEP__STEP_LOOK) == NULL) {
-		node_exports_check_key(node);
+		node_links_read_key(node);
 		node_client_registered(node, NODE_CONFIGD);
 		node_work_start(node, &ask, 0, NULL);
 	}

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * A target of libFuzzer for all that vxiod reads from another node (make fuzz). The input goes to
- * the decoders of the handshake, and as a client's requests through the real session and its
- * stream. This file replaces the ring and the I/O thread below them.
+ * the decoders of the handshake, to both ends of the handshake of TLS, and as a client's requests
+ * through the real session and its stream, in the clear or encrypted. This file replaces the ring and the I/O thread below them.
  */
 #include <assert.h>
 #include <errno.h>
@@ -138,19 +138,20 @@ static void on_ended(void *ctx)
 }
 
 /* The first byte chooses the size of the pieces, and the second the order of the completions. */
-static void fuzz_session(const uint8_t *data, size_t size)
+static void fuzz_session(const uint8_t *data, struct iovec input, struct tls *tls)
 {
 	static struct lane lane;
 	static struct iodisk disk;
 	const struct session_spec spec = { .lane = &lane,
+					   .connection.tls = tls,
 					   .disk = &disk,
 					   .layout = { .size = DISK_BYTES, .private_end = 4096 },
 					   .depth = 1 + data[1] % 4,
 					   .ended = on_ended };
 
 	memset(&run, 0, sizeof(run));
-	run.input = data + 2;
-	run.left = size - 2;
+	run.input = input.iov_base;
+	run.left = input.iov_len;
 	run.piece = 1 + (uint32_t)data[0] * data[0];
 
 	struct session *session = session_start(&spec);
@@ -176,6 +177,58 @@ static void fuzz_session(const uint8_t *data, size_t size)
 	session_free(session);
 }
 
+static void tls_give(struct tls *tls, struct iovec bytes)
+{
+	const struct iovec room = tls_input(tls);
+	const size_t length = MIN(room.iov_len, bytes.iov_len);
+
+	memcpy(room.iov_base, bytes.iov_base, length);
+	tls_received(tls, length);
+}
+
+/* Gives one end what the other has sent. The input flips bits of it, unless that is empty. */
+static int tls_carry(struct tls *from, struct tls *to, struct iovec flips)
+{
+	const struct iovec output = tls_output(from);
+
+	for (size_t i = 0; i < MIN(output.iov_len, flips.iov_len); i++) {
+		((uint8_t *)output.iov_base)[i] ^= ((const uint8_t *)flips.iov_base)[i];
+	}
+	tls_give(to, output);
+	tls_sent(from, output.iov_len);
+	return tls_handshake(to);
+}
+
+/* The stage is the flight that the input damages or replaces, or else it is sent as requests. */
+static void fuzz_tls(const uint8_t *data, struct iovec input, unsigned int stage)
+{
+	const struct wire_key key = { { 1 } };
+	struct tls *end[] = { tls_create(false, &key), tls_create(true, &key) };
+	int result = tls_handshake(end[0]);
+
+	for (unsigned int flight = 0; flight < 3 && (result == 0 || result == -EAGAIN); flight++) {
+		struct tls *to = end[1 - flight % 2];
+
+		if (stage == 3 + flight) {
+			tls_give(to, input);
+			assert(tls_handshake(to) != 0); /* The input does not know the key. */
+			result = -EPROTO;
+		} else {
+			result = tls_carry(end[flight % 2], to,
+					   stage == flight ? input : (struct iovec){ 0 });
+		}
+	}
+	assert(result == 0 || stage < 6);
+	if (stage == 6 && input.iov_len > 0) {
+		assert(tls_write(end[0], input.iov_base, MIN(input.iov_len, TLS_RECORD_BYTES)) == 0);
+		fuzz_session(data, tls_output(end[0]), end[1]);
+	} else if (stage == 7) {
+		fuzz_session(data, input, end[1]);
+	}
+	tls_free(end[0]);
+	tls_free(end[1]);
+}
+
 static void fuzz_decoders(const uint8_t *data, size_t size)
 {
 	const struct wire_key key = { { 1 } };
@@ -185,11 +238,12 @@ static void fuzz_decoders(const uint8_t *data, size_t size)
 	struct remote_path parts;
 	struct wire_hello hello;
 	uint64_t cookie = 0;
+	uint32_t flags = 0;
 	int error = 0;
 
 	memcpy(&handshake, data, MIN(size, sizeof(handshake)));
 	memcpy(path, data, MIN(size, sizeof(path) - 1));
-	(void)wire_greeting_check(&handshake);
+	(void)wire_greeting_decode(&handshake, &flags);
 	assert(wire_hello_decode(&handshake, &key, &hello) != 0);
 	assert(wire_verdict_decode(&handshake, &key, &verdict) != 0);
 	assert(wire_reply_decode(handshake.greeting, &error, &cookie) != 0 || error <= 0);
@@ -200,9 +254,17 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-	if (size >= 2) {
-		fuzz_decoders(data, size);
-		fuzz_session(data, size);
+	if (size < 3) {
+		return 0;
+	}
+
+	const struct iovec input = { (void *)(data + 3), size - 3 };
+
+	fuzz_decoders(data, size);
+	if (data[2] < 64) {
+		fuzz_tls(data, input, data[2] % 8);
+	} else {
+		fuzz_session(data, input, NULL);
 	}
 	return 0;
 }

@@ -212,7 +212,7 @@ lab_suits() {
 		case $1 in
 		--pacemaker) [ -n "$LAB_PACEMAKER" ] || return 1 ;;
 		--spare) return 1 ;; # a test that needs one uses it up
-		--array | --cache | --memory | --local-disks) return 1 ;;
+		--array | --cache | --encrypt | --memory | --local-disks) return 1 ;;
 		--qdevice) [ -n "$LAB_QDEVICE" ] || return 1 ;;
 		--disks) [ "$LAB_DISKS" -ge "$2" ] || return 1 ;;
 		--size) [ "$LAB_SIZE" -ge "$2" ] || return 1 ;;

@@ -10,6 +10,7 @@
 #include "base/format/cow_size.h"
 #include "base/limits.h"
 #include "base/timeouts.h"
+#include "tests/lifesim/cuts.h"
 #include "tests/lifesim/damage.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
@@ -192,6 +193,7 @@ static int range_transfer(const struct access *range)
 		world_trace("%s %u of %s, blocks %u+%u: %d", words[range->kind], stamp,
 			    volume->vol->name, range->first, range->count, error);
 	}
+	cuts_on_result(volume, began_us, error);
 	/* V11: a flush that has failed is not repeated. */
 	if (range->kind != IO_FLUSH && faults_since(1u << FAULT_outage, began_us) &&
 	    !faults_have_long_outage() && volume->present && generation == volume->generation) {

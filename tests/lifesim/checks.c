@@ -8,7 +8,6 @@
 
 #include "base/format/cow_size.h"
 #include "base/limits.h"
-#include "base/text.h"
 #include "tests/lifesim/admin.h"
 #include "tests/lifesim/application.h"
 #include "tests/lifesim/copies.h"
@@ -45,16 +44,12 @@ static const char *output_of(struct host *host, const char *line)
 	return shell_wait(job, RETURN_LIMIT_US) == 0 ? job->output : "";
 }
 
-static bool output_lists(const char *output, const char *key, const char *name)
+static const char *monitor_output(struct host *host, const char *volume)
 {
-	const char *line = strstr(output, key);
-	char list[1024] = "";
+	char line[128];
 
-	if (line != NULL) {
-		line += strlen(key);
-		snprintf(list, sizeof(list), "%.*s", (int)strcspn(line, "\n"), line);
-	}
-	return text_list_has(list, name);
+	snprintf(line, sizeof(line), "vxclustadm resourcestate --read=%s data", volume);
+	return output_of(host, line);
 }
 
 /* V141, V79. The lasting faults are the same for all hosts, so no move would help. */
@@ -66,7 +61,7 @@ static void check_agreement(struct host *host, struct model_volume *volume)
 	const Vx__Vol *vol = volume->vol;
 	const char *metrics = output_of(host, "vxstat --prometheus");
 	const char *state =
-		error == -EIO ? output_of(host, "vxclustadm resourcestate --disks data") : "";
+		error == -EIO ? monitor_output(host, vol->name) : "";
 	char metric[128];
 	const int length =
 		snprintf(metric, sizeof(metric), "group=\"data\",volume=\"%s\"} ", vol->name);
@@ -86,9 +81,7 @@ static void check_agreement(struct host *host, struct model_volume *volume)
 			   vol->name, error, line[length]);
 	}
 	if (evaluates(AGENT, error == -EIO && config->dg->shared) &&
-	    !output_lists(state, "\ninvalid_volumes=", vol->name) &&
-	    !output_lists(state, "\nlost_volumes=", vol->name) &&
-	    !output_lists(state, "\naccessible_volumes=", vol->name)) {
+	    strstr(state, "verdict=failed") != NULL) {
 		world_fail("AGENT the monitor would fail for %s, which no node can read",
 			   vol->name);
 	}

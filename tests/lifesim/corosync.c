@@ -11,7 +11,6 @@
 #include "tests/lifesim/cluster.h"
 
 #define TOKEN_US (1 * SECONDS)
-#define STALL_MS 2200
 
 struct corosync_cpg {
 	struct process *process;
@@ -315,31 +314,6 @@ const struct cluster_node *cluster_node_find(const struct cluster_info *info, ui
 	return place < VX_NODES_MAX ? &info->node[place] : NULL;
 }
 
-int corosync_timing_create(struct loop *loop, void (*changed)(void *ctx), void *ctx,
-			   struct corosync_timing **out_timing)
-{
-	(void)loop, (void)changed, (void)ctx;
-	*out_timing = NULL;
-	return 0;
-}
-
-void corosync_timing_destroy(struct corosync_timing *timing)
-{
-	(void)timing;
-}
-
-uint32_t corosync_timing_stall_ms(const struct corosync_timing *timing)
-{
-	(void)timing;
-	return world.ring_stall_ms ?: STALL_MS;
-}
-
-uint32_t corosync_timing_vote_ms(const struct corosync_timing *timing)
-{
-	(void)timing;
-	return 0;
-}
-
 int corosync_cfg_create(struct loop *loop, void (*shutdown)(void *ctx, bool forced), void *ctx,
 			struct corosync_cfg **out_cfg)
 {
@@ -351,18 +325,4 @@ int corosync_cfg_create(struct loop *loop, void (*shutdown)(void *ctx, bool forc
 void corosync_cfg_destroy(struct corosync_cfg *cfg)
 {
 	(void)cfg;
-}
-
-int corosync_cfg_address(const struct corosync_cfg *cfg, uint32_t nodeid, int link,
-			 char *out_address, size_t size)
-{
-	(void)cfg, (void)link;
-	snprintf(out_address, size, "192.0.2.%u", nodeid);
-	return 0;
-}
-
-size_t corosync_cmap_key(uint8_t out_key[COROSYNC_KEY_MAX])
-{
-	memset(out_key, 'k', 256);
-	return 256;
 }

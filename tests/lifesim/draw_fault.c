@@ -128,7 +128,10 @@ static void draw_kind(const struct draft *draft, enum fault_kind kind)
 		     (draft->disk->host ?: draft->host)->node, disk, draft->for_ms);
 		break;
 	case FAULT_link:
-		emit(draft, "link hosts=%s for=%ums", host, draft->for_ms);
+	case FAULT_cable:
+		emit(draft, "%s hosts=%s peers=%s way=%s for=%ums", fault_forms[kind].name, host,
+		     below(2) == 0 ? world.host[other].node : "all",
+		     script_words(WAY_WORDS, 1u << below(WAY_COUNT)), draft->for_ms);
 		break;
 	case FAULT_disk:
 		emit(draft, "disk disks=%s for=%ums", disk, draft->for_ms);

@@ -31,6 +31,7 @@ struct effect {
 	enum fault_kind kind;
 	struct host *host;     /* NULL: the disk refuses writes */
 	struct san_disk *disk; /* NULL: the host is off, or its data link is cut */
+	uint64_t peers, way;   /* of a link */
 	bool is_timed, has_ended;
 };
 
@@ -86,15 +87,41 @@ void faults_note_disks(enum fault_kind kind, unsigned int disks)
 
 /* ---- effects that last ---- */
 
-/* With two hosts, the link of one is that of the other. */
+/* The master may give up the disks on either end of a link, unless most hosts are on one. */
 static unsigned int effect_disks(const struct effect *effect)
 {
 	if (effect->disk != NULL) {
 		return 1u << (effect->disk - san.disk);
 	}
-	return effect->kind == FAULT_link && world.host_count == 2
-		       ? local_disks_of(&world.host[0]) | local_disks_of(&world.host[1])
-		       : local_disks_of(effect->host);
+
+	unsigned int disks = effect->kind != FAULT_cable ? local_disks_of(effect->host) : 0;
+
+	for (unsigned int i = 0; effect->kind == FAULT_link && i < world.host_count; i++) {
+		disks |= (effect->peers >> i & 1) != 0 ? local_disks_of(&world.host[i]) : 0;
+	}
+	return disks;
+}
+
+static void links_switch(const struct effect *effect, bool on)
+{
+	const enum loss loss = effect->way == WAY_LARGE ? LOSS_LARGE : LOSS_ALL;
+
+	for (unsigned int i = 0; i < world.host_count * LINK_COUNT; i++) {
+		const struct host *peer = &world.host[i / LINK_COUNT];
+		const unsigned int link = i % LINK_COUNT;
+
+		if ((effect->peers >> peer->index & 1) == 0 ||
+		    (effect->kind == FAULT_cable && link != DATA_LINK)) {
+			continue;
+		}
+		if (effect->way != WAY_IN && effect->way != WAY_PORT) {
+			network_cut(effect->host, peer, link, loss, on);
+		}
+		if (effect->way != WAY_OUT) {
+			network_cut(peer, effect->host, link, effect->way == WAY_PORT ? LOSS_CALLS : loss,
+				    on);
+		}
+	}
 }
 
 static void effect_switch(const struct effect *effect, bool on)
@@ -106,10 +133,11 @@ static void effect_switch(const struct effect *effect, bool on)
 	faults.changed_us = last_us[effect->kind] = world.now_us;
 	faults_note_disks(disk != NULL || effect->kind == FAULT_link ? effect->kind : FAULT_disk,
 			  effect_disks(effect));
-	if (effect->kind == FAULT_link) {
+	if (effect->kind == FAULT_link || effect->kind == FAULT_cable) {
 		assert(host != NULL);
-		world_trace("FAULT %s %s its data link", host->node, on ? "loses" : "regains");
-		network_cut(host, on);
+		world_trace("FAULT %s %s %s", host->node, on ? "loses" : "regains",
+			    effect->kind == FAULT_link ? "its data links" : "a data link");
+		links_switch(effect, on);
 	} else if (disk == NULL) {
 		assert(host != NULL);
 		world_trace("FAULT %s %s its power", host->node, on ? "loses" : "regains");
@@ -155,21 +183,33 @@ static void effect_end(void *ctx)
 	}
 }
 
-static void effect_begin(enum fault_kind kind, struct host *host, struct san_disk *disk,
-			 uint64_t for_us)
+static void effect_add(struct effect wanted, uint64_t for_us)
 {
 	struct effect *effect = world_alloc(sizeof(*effect));
 
-	*effect = (struct effect){
-		.kind = kind, .host = host, .disk = disk, .is_timed = for_us != FOREVER
-	};
+	*effect = wanted;
+	effect->is_timed = for_us != FOREVER;
 	LIST_INSERT_HEAD(&effects, effect, link);
-	faults_note(kind);
+	faults_note(effect->kind);
 	effect_switch(effect, true);
 	if (effect->is_timed) {
 		faults.pending++;
 		world_later(for_us, NULL, effect_end, effect);
 	}
+}
+
+static void effect_begin(enum fault_kind kind, struct host *host, struct san_disk *disk,
+			 uint64_t for_us)
+{
+	effect_add((struct effect){ .kind = kind, .host = host, .disk = disk }, for_us);
+}
+
+static void fault_link(const struct step *step, struct host *host)
+{
+	const uint64_t peers = (step->peers ?: UINT64_MAX) & ~(UINT64_C(1) << host->index);
+
+	effect_add((struct effect){ .kind = step->kind, .host = host, .peers = peers, .way = step->way },
+		   step->for_us);
 }
 
 /* An empty mask selects everything. */
@@ -426,7 +466,8 @@ static const struct {
 } handlers[FAULT_KIND_COUNT] = {
 	[FAULT_crash] = { .of_host = fault_of_host },
 	[FAULT_blackout] = { .of_host = fault_of_host },
-	[FAULT_link] = { .of_host = fault_of_host },
+	[FAULT_link] = { .of_host = fault_link },
+	[FAULT_cable] = { .of_host = fault_link },
 	[FAULT_daemon] = { .of_host = fault_daemon },
 	[FAULT_clock] = { .of_host = fault_clock },
 	[FAULT_rename] = { .of_host = fault_rename },

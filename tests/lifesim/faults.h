@@ -43,7 +43,8 @@
 	X(nospace, "disks", true, "a disk refuses all writes for lack of space") \
 	X(decay, "disks offset", false, "a byte changes without a write") \
 	X(rollback, "disks", false, "a disk returns to an earlier content") \
-	X(link, "hosts", true, "the data link of a host is cut, and Corosync's is not") \
+	X(link, "hosts", true, "no link carries data between some hosts, and Corosync works") \
+	X(cable, "hosts", true, "the link that the data prefer fails between some hosts") \
 	X(caches, "", false, "the disks lose their write caches, if all hosts are off")
 
 #define FAULT_KIND_WORD(name, ...) #name " "
@@ -67,7 +68,7 @@ extern const struct fault_form {
 /* Those that leave no disk behind the others. */
 #define FAULTS_HARMLESS \
 	(1u << FAULT_caches | 1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | \
-	 1u << FAULT_interrupt | 1u << FAULT_outage | 1u << FAULT_clock)
+	 1u << FAULT_interrupt | 1u << FAULT_outage | 1u << FAULT_clock | 1u << FAULT_cable)
 
 struct faults {
 	uint32_t happened;    /* a bit for each kind that has begun */

@@ -16,6 +16,7 @@
 struct device {
 	LIST_ENTRY(device) link;
 	struct process *vxiod;
+	struct iod *iod;
 	struct volume *volume; /* NULL: the device was removed */
 	uint64_t vol_rid;
 	bool is_private;
@@ -118,8 +119,8 @@ static int front_add(void *front, struct volume *volume, void **out_device)
 {
 	struct device *device = world_alloc(sizeof(*device));
 
-	(void)front;
 	*device = (struct device){ .vxiod = world.running,
+				   .iod = front,
 				   .volume = volume,
 				   .vol_rid = volume->conf->rid,
 				   .is_private = !volume->group->shared,
@@ -243,6 +244,7 @@ static void transfer_submit(struct lane_call *call)
 	}
 	request->kind = io->kind;
 	request->durable = io->is_durable;
+	request->fail_fast = io->is_probe;
 	request->offset = io->kind != IO_FLUSH ? io->offset : 0;
 	request->length = io->kind != IO_FLUSH ? io->length : 0;
 	request->data = request->buffer;
@@ -260,6 +262,9 @@ static void transfer_on_open(struct opening *opening, int error, const char *rea
 	const struct volume *volume = transfer->device->volume;
 
 	(void)reason;
+	if (volume == NULL && opening->entry != NULL) { /* A rename has overtaken the open. */
+		opens_remove(&transfer->device->iod->opens, opening->entry);
+	}
 	if (error != 0 || volume == NULL) {
 		transfer_end(transfer, -ENODEV);
 		return;
@@ -291,6 +296,7 @@ int front_transfer(const struct front_io *io)
 		.opening = { .pid = 0,
 			     .how = "sim",
 			     .write = io->kind != IO_READ,
+			     .look = io->is_probe,
 			     .done = transfer_on_open },
 		.io = *io,
 		.device = io->name != NULL ? device_find_named(world.running->host, io->name)

@@ -11,9 +11,13 @@
 #include "base/ipc/sockets.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "tests/lifesim/tally.h"
+#include "volio/net/nbd_proto.h"
+#include "volio/net/wire.h"
 
 #define RESEND_US (200 * MS)
-#define ADDRESS_PREFIX "192.0.2."
+#define MTU_BYTES 1500
+#define ENCRYPTS_AFTER_US (10 * SECONDS)
 
 struct segment {
 	STAILQ_ENTRY(segment) link;
@@ -29,7 +33,10 @@ struct socket {
 	int fd;
 	struct host *host;
 	struct process *process; /* NULL: the connection has not reached its listener yet */
-	bool is_tcp, is_closed;
+	bool is_tcp, is_closed, is_client, is_limited;
+	unsigned int link;
+	uint64_t opened_us;
+	bool awaits_ack; /* A time-out runs for data that it has sent. */
 	int error; /* that a receive gets after the data */
 
 	bool listens;
@@ -50,6 +57,8 @@ struct socket {
 static struct socket **sockets;
 static size_t socket_count;
 static LIST_HEAD(, socket) open_sockets;
+static const char *const prefixes[LINK_COUNT] = { "192.0.2.", "198.51.100." };
+static unsigned int cuts[LINK_COUNT][HOSTS_MAX][HOSTS_MAX][LOSS_COUNT];
 
 static struct socket *socket_of(int fd)
 {
@@ -69,6 +78,7 @@ static struct socket *socket_create(struct host *host, struct process *process, 
 	socket->host = host;
 	socket->process = process;
 	socket->is_tcp = is_tcp;
+	socket->opened_us = world.now_us;
 	STAILQ_INIT(&socket->waiting);
 	STAILQ_INIT(&socket->on_its_way);
 	STAILQ_INIT(&socket->arrived);
@@ -136,17 +146,65 @@ void network_receive(int fd, void *data, size_t length, void (*done)(void *ctx, 
 
 /* ---- the link ---- */
 
-static bool socket_is_cut_off(const struct socket *socket)
+void network_address(const struct host *host, unsigned int link, char *out_address)
 {
-	return socket->is_tcp && (socket->host->link_cuts > 0 || socket->peer->host->link_cuts > 0);
+	snprintf(out_address, SOCKET_ADDRESS_SIZE, "%s%u", prefixes[link], host->index + 1);
 }
 
-static struct socket *listener_find(const struct host *host, bool is_tcp)
+static unsigned int address_link(const char *address)
+{
+	return strncmp(address, prefixes[DATA_LINK], strlen(prefixes[DATA_LINK])) == 0;
+}
+
+/* Returns true if a segment of that length does not reach the socket. */
+static bool socket_misses(const struct socket *socket, size_t length)
+{
+	const unsigned int *cut = cuts[socket->link][socket->peer->host->index][socket->host->index];
+	const unsigned int *back = cuts[socket->link][socket->host->index][socket->peer->host->index];
+
+	return socket->is_tcp && (cut[LOSS_ALL] > 0 || (cut[LOSS_LARGE] > 0 && length > MTU_BYTES) ||
+				  (socket->is_client ? back : cut)[LOSS_CALLS] > 0);
+}
+
+/* Without acknowledgements, the loss of either direction ends a connection. */
+static bool socket_is_cut_off(const struct socket *socket)
+{
+	return socket_misses(socket, 0) || socket_misses(socket->peer, 0);
+}
+
+bool network_connects(const struct host *client, const struct host *server)
+{
+	for (unsigned int link = 0; link < LINK_COUNT; link++) {
+		const unsigned int *there = cuts[link][client->index][server->index];
+		const unsigned int *back = cuts[link][server->index][client->index];
+
+		if (there[LOSS_ALL] + there[LOSS_LARGE] + there[LOSS_CALLS] + back[LOSS_ALL] +
+			    back[LOSS_LARGE] ==
+		    0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+size_t network_count_connections(unsigned int link, uint64_t before_us)
+{
+	size_t count = 0;
+
+	for (const struct socket *socket = LIST_FIRST(&open_sockets); socket != NULL;
+	     socket = LIST_NEXT(socket, open)) {
+		count += socket->is_tcp && socket->is_client && socket->link == link &&
+			 socket->error == 0 && socket->opened_us < before_us;
+	}
+	return count;
+}
+
+static struct socket *listener_find(const struct host *host, bool is_tcp, unsigned int link)
 {
 	struct socket *socket = LIST_FIRST(&open_sockets);
 
-	while (socket != NULL &&
-	       (!socket->listens || socket->host != host || socket->is_tcp != is_tcp)) {
+	while (socket != NULL && (!socket->listens || socket->host != host ||
+				  socket->is_tcp != is_tcp || socket->link != link)) {
 		socket = LIST_NEXT(socket, open);
 	}
 	return socket;
@@ -174,7 +232,7 @@ static void socket_forget(struct socket *socket)
 
 static void socket_arrive(struct socket *socket)
 {
-	struct socket *listener = listener_find(socket->host, socket->is_tcp);
+	struct socket *listener = listener_find(socket->host, socket->is_tcp, socket->link);
 
 	if (listener != NULL) {
 		socket->process = listener->process;
@@ -188,21 +246,52 @@ static void socket_arrive(struct socket *socket)
 	}
 }
 
+static void socket_on_silence(void *ctx)
+{
+	struct socket *socket = ctx;
+	const struct segment *unsent = STAILQ_FIRST(&socket->peer->on_its_way);
+
+	socket->awaits_ack = false;
+	if (socket_is_cut_off(socket) || socket->peer->is_closed ||
+	    (unsent != NULL && socket_misses(socket->peer, unsent->length))) {
+		socket_fail(socket, -ETIMEDOUT);
+	}
+}
+
+/* The two ends notice the silence at different times. */
+static void socket_fall_silent(struct socket *socket)
+{
+	if (!socket->awaits_ack) {
+		socket->awaits_ack = true;
+		world_later(VX_PATH_SILENT_MS * MS + random_below(FOR_DELAYS, 700 * MS), NULL,
+			    socket_on_silence, socket);
+	}
+}
+
 /* What the sender has sent may still arrive when the sender has given up, or has crashed. */
 static void socket_on_segment(void *ctx)
 {
 	struct socket *socket = ctx;
 	struct segment *segment = STAILQ_FIRST(&socket->on_its_way);
 	const bool is_unwanted =
-		socket->is_closed || (socket->process == NULL && socket->peer->is_closed);
+		socket->is_closed || socket->error == -ETIMEDOUT ||
+		(socket->process == NULL && socket->peer->is_closed);
 
-	if (socket_is_cut_off(socket) && !is_unwanted) {
+	if (socket->is_tcp && !is_unwanted &&
+	    (socket_misses(socket, segment->length) ||
+	     (segment->kind == SEGMENT_OPEN && socket_is_cut_off(socket)))) {
+		socket_fall_silent(socket->peer);
+		if (socket->peer->is_closed) {
+			socket_fall_silent(socket);
+		}
 		world_later(RESEND_US, NULL, socket_on_segment, socket);
 		return;
 	}
 	STAILQ_REMOVE_HEAD(&socket->on_its_way, link);
 	if (is_unwanted) {
-		socket_forget(socket);
+		if (socket->process == NULL) {
+			socket_forget(socket);
+		}
 	} else if (segment->kind == SEGMENT_OPEN) {
 		socket_arrive(socket);
 	} else if (segment->kind == SEGMENT_CLOSE) {
@@ -235,25 +324,10 @@ static void segment_send(struct socket *to, int kind, const void *data, size_t l
 	STAILQ_INSERT_TAIL(&to->on_its_way, segment, link);
 }
 
-static void socket_on_silence(void *ctx)
+void network_cut(const struct host *from, const struct host *to, unsigned int link, enum loss loss,
+		 bool is_cut)
 {
-	struct socket *socket = ctx;
-
-	if (socket_is_cut_off(socket) || socket->peer->is_closed) {
-		socket_fail(socket, -ETIMEDOUT);
-	}
-}
-
-/* The two ends notice the silence at different times. */
-static void socket_fall_silent(struct socket *socket)
-{
-	world_later(VX_LINK_SILENT_MS * MS + random_below(FOR_DELAYS, 2 * SECONDS), NULL,
-		    socket_on_silence, socket);
-}
-
-void network_cut(struct host *host, bool is_cut)
-{
-	host->link_cuts += is_cut ? 1 : -1;
+	cuts[link][from->index][to->index][loss] += is_cut ? 1 : -1;
 	for (struct socket *socket = LIST_FIRST(&open_sockets); is_cut && socket != NULL;
 	     socket = LIST_NEXT(socket, open)) {
 		if (!socket->listens && socket_is_cut_off(socket)) {
@@ -288,30 +362,31 @@ void network_drop(const struct process *process)
 	}
 }
 
-/* ---- base/ipc/sockets.h; a host has one listener of each kind ---- */
+/* ---- base/ipc/sockets.h; a host has one listener of each kind on each link ---- */
 
-static int listener_create(bool is_tcp)
+static int listener_create(bool is_tcp, unsigned int link)
 {
-	if (listener_find(world.running->host, is_tcp) != NULL) {
+	if (listener_find(world.running->host, is_tcp, link) != NULL) {
 		return -EADDRINUSE;
 	}
 
 	struct socket *socket = socket_create(world.running->host, world.running, is_tcp);
 
 	socket->listens = true;
+	socket->link = link;
 	return socket->fd;
 }
 
 int socket_listen_tcp(const char *address, uint16_t port)
 {
-	(void)address, (void)port;
-	return listener_create(true);
+	(void)port;
+	return listener_create(true, address_link(address));
 }
 
 int socket_listen_local(const char *path)
 {
 	(void)path;
-	return listener_create(false);
+	return listener_create(false, 0);
 }
 
 int socket_accept(int listener)
@@ -326,26 +401,44 @@ int socket_accept(int listener)
 	return socket->fd;
 }
 
-static int connection_create(struct host *to, bool is_tcp)
+static int connection_create(struct host *to, bool is_tcp, unsigned int link)
 {
 	struct socket *own = socket_create(world.running->host, world.running, is_tcp);
 
 	own->peer = socket_create(to, NULL, is_tcp);
 	own->peer->peer = own;
+	own->is_client = true;
+	own->link = own->peer->link = link;
 	segment_send(own->peer, SEGMENT_OPEN, NULL, 0);
 	return own->fd;
 }
 
-int socket_connect_tcp(const char *address, uint16_t port)
+int socket_connect_tcp(const char *own_address, const char *address, uint16_t port)
 {
+	const unsigned int link = address_link(address);
+
 	(void)port;
-	return connection_create(&world.host[address[strlen(ADDRESS_PREFIX)] - '1'], true);
+	if (address_link(own_address) != link) {
+		world_fail("CRASH a daemon connects from %s to %s", own_address, address);
+	}
+	return connection_create(&world.host[address[strlen(prefixes[link])] - '1'], true, link);
+}
+
+void socket_peer_address(int fd, char out_address[SOCKET_ADDRESS_SIZE])
+{
+	network_address(socket_of(fd)->peer->host, socket_of(fd)->link, out_address);
+}
+
+void socket_limit(int fd, uint32_t bytes)
+{
+	(void)bytes;
+	socket_of(fd)->is_limited = true;
 }
 
 int socket_connect_local(const char *path)
 {
 	(void)path;
-	return connection_create(world.running->host, false);
+	return connection_create(world.running->host, false, 0);
 }
 
 /* Now and then a receive gets only a part of what has arrived. */
@@ -390,10 +483,33 @@ int socket_receive_all(int fd, void *data, size_t length)
 	return 0;
 }
 
+static bool host_encrypts(const struct host *host)
+{
+	return host->encrypts_since_us != 0 &&
+	       world.now_us > host->encrypts_since_us + ENCRYPTS_AFTER_US;
+}
+
+/* V198, V199 */
+static void segment_check(const struct socket *socket, const uint8_t *data, size_t length)
+{
+	const bool is_request = length == WIRE_REQUEST_BYTES && nbd_get(data, 4) == NBD_REQUEST_MAGIC;
+
+	if (evaluates(SECRET, host_encrypts(socket->host) || host_encrypts(socket->peer->host)) &&
+	    is_request) {
+		world_fail("SECRET a request crosses the link in the clear");
+	}
+	if (socket->link == TOKEN_LINK && !socket->is_limited) {
+		world_fail("CABLE a connection on the token's link has no limit");
+	}
+}
+
 int socket_send(int fd, const void *data, size_t length)
 {
 	const struct socket *socket = socket_of(fd);
 
+	if (socket->is_tcp && socket->error == 0) {
+		segment_check(socket, data, length);
+	}
 	if (socket->error == 0) {
 		segment_send(socket->peer, SEGMENT_DATA, data, length);
 	}

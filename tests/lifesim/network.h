@@ -6,6 +6,15 @@
 #include "tests/lifesim/world.h"
 
 /* Descriptors from this number on are simulated sockets. */
+enum { TOKEN_LINK, DATA_LINK, LINK_COUNT };
+
+enum loss {
+	LOSS_ALL,
+	LOSS_LARGE, /* of the packets beyond an MTU of 1500 */
+	LOSS_CALLS, /* of all packets of the connections that the sender has opened */
+	LOSS_COUNT,
+};
+
 #define SOCKET_FIRST 10000000
 
 /* Calls fn in the running process while the socket is readable. NULL ends that. */
@@ -15,7 +24,14 @@ void network_receive(int fd, void *data, size_t length, void (*done)(void *ctx, 
 		     void *ctx);
 /* Closes the sockets of a process that has ended. */
 void network_drop(const struct process *process);
-/* Cuts or restores the host's data link. What is sent meanwhile arrives late, or never. */
-void network_cut(struct host *host, bool is_cut);
+/* Data from one host to the other on a link begin or cease to be lost in that way. */
+void network_cut(const struct host *from, const struct host *to, unsigned int link, enum loss loss,
+		 bool is_cut);
+/* Returns true if the client can use the server's disks on some link. */
+bool network_connects(const struct host *client, const struct host *server);
+/* Counts the working connections on a link that were opened before that time. */
+size_t network_count_connections(unsigned int link, uint64_t before_us);
+/* Fills SOCKET_ADDRESS_SIZE. */
+void network_address(const struct host *host, unsigned int link, char *out_address);
 
 #endif

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "tests/lifesim/network.h"
 #include "base/device/udid.h"
 #include "tests/lifesim/estate.h"
 #include "tests/lifesim/model.h"
@@ -98,7 +99,7 @@ bool san_is_reachable(const struct san_disk *disk, const struct host *host)
 
 	return disk != NULL && !disk->dead && disk->path[server->index].cuts == 0 &&
 	       (server == host ||
-		(server->up && !server->stays_out && server->link_cuts + host->link_cuts == 0));
+		(server->up && !server->stays_out && network_connects(host, server)));
 }
 
 bool san_is_shared(const struct san_disk *disk)

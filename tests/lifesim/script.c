@@ -165,7 +165,8 @@ static bool fault_check(struct parser *parser, const struct step *step)
 	    (step->offset == 0 || step->offset >= DISK_BYTES)) {
 		return refuse(parser, "the offset must be from 1 to %" PRIu64, DISK_BYTES - 1);
 	}
-	snprintf(allowed, sizeof(allowed), "kind after on times%s", form->lasts ? " for" : "");
+	snprintf(allowed, sizeof(allowed), "kind after on times%s%s", form->lasts ? " for" : "",
+		 step->kind == FAULT_link || step->kind == FAULT_cable ? " peers way" : "");
 	return !key_find_other(parser->given, form->required, allowed, key) ||
 	       refuse(parser, "fault %s takes no %s", form->name, key);
 }

@@ -36,6 +36,9 @@ enum { ROLE_MASTER = 1 << HOSTS_MAX, ROLE_SLAVE = 2 << HOSTS_MAX };
 #define RESULT_WORDS "ok fails absent waits any"
 enum io_result { RESULT_OK, RESULT_FAILS, RESULT_ABSENT, RESULT_WAITS, RESULT_ANY };
 
+#define WAY_WORDS "both out in port large"
+enum { WAY_BOTH, WAY_OUT, WAY_IN, WAY_PORT, WAY_LARGE, WAY_COUNT };
+
 #define DURING_WORDS "deport away leave stop"
 enum { DURING_DEPORT, DURING_AWAY, DURING_LEAVE, DURING_STOP, DURING_COUNT };
 
@@ -53,11 +56,11 @@ struct step {
 	void (*play)(const struct step *step);
 	const char *text;
 	unsigned int line;
-	uint64_t hosts, disks, purpose; /* bit masks */
+	uint64_t hosts, peers, disks, purpose; /* bit masks */
 	uint64_t kind;			/* FAULT_KIND_COUNT if not given */
 	uint64_t for_us;		/* FOREVER if not given */
 	uint64_t after_us, within_us, throughout_us, lag_us;
-	uint64_t choices, times, first, blocks, offset, status, result, daemon, site, during;
+	uint64_t choices, times, first, blocks, offset, status, result, daemon, site, during, way;
 	const char *command, *volume, *snapshot, *name;
 	const regex_t *on, *output, *lacks;
 };

@@ -51,6 +51,8 @@ static const struct key {
 } keys[] = {
 	{ "host", HOST, AT(hosts), "" },
 	{ "hosts", HOSTS, AT(hosts), "" },
+	{ "peers", HOSTS, AT(peers), "" },
+	{ "way", WORD, AT(way), WAY_WORDS },
 	{ "disks", DISKS, AT(disks), "" },
 	{ "purpose", MASK, AT(purpose), PURPOSE_WORDS },
 	{ "kind", WORD, AT(kind), FAULT_WORDS },

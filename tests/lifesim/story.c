@@ -287,6 +287,26 @@ static void draw_restart_command(const char *node)
 	draw_command(node, NULL);
 }
 
+static void draw_cut(void)
+{
+	const unsigned int host = below(world.host_count);
+	const unsigned int peer = (host + 1 + below(world.host_count - 1)) % world.host_count;
+
+	play("cut-link %s %s peers=%s way=%s", chance(35) ? "cable" : "link", world.host[host].node,
+	     chance(50) ? world.host[peer].node : "all",
+	     script_words(WAY_WORDS, 1u << below(WAY_COUNT)));
+}
+
+static void draw_reload(void)
+{
+	if (chance(50)) {
+		play("encrypt %s", chance(70) ? "all" : node_any());
+	} else {
+		play("new-key all %u", 1 + below(UINT8_MAX));
+		play("reload");
+	}
+}
+
 static void draw_turn(const char *node)
 {
 	const struct model_volume *volume = model_any(FOR_COMMANDS);
@@ -301,6 +321,11 @@ static void draw_turn(const char *node)
 		play("decay %s %s choices=%u", node, volume->vol->name, choices());
 	} else if (is_calm && player_has(WITH_MOVES) && chance(10)) {
 		draw_split(node, volume->vol->name);
+	} else if (is_calm && player_has(WITH_LOCAL) && (story.kinds & 1u << FAULT_link) != 0 &&
+		   chance(8)) {
+		draw_cut();
+	} else if ((player_has(WITH_LOCAL) || player_has(WITH_IOSHIP)) && chance(1)) {
+		draw_reload();
 	} else if (volume != NULL && admin.config->dg->shared && chance(story.restart_percent)) {
 		maybe_fault(story.fault_percent, 3 * SECONDS);
 		draw_restart(draw_restart_command);
@@ -393,7 +418,7 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	const bool is_local = (head->features & WITH_LOCAL) != 0;
 	const uint32_t allowed = is_local			       ? LOCAL_FAULTS
 				 : (head->features & WITH_IOSHIP) != 0 ? UINT32_MAX
-								       : ~(1u << FAULT_link);
+								       : ~(1u << FAULT_link | 1u << FAULT_cable);
 
 	story.opens_with_moves = chance(50) && (head->features & WITH_MOVES) != 0;
 	story.kinds = draw_kinds(options->kinds & allowed);

@@ -33,7 +33,7 @@ struct host {
 	unsigned int boots;
 	uint64_t booted_us;
 	unsigned int power_cuts; /* the faults that keep it off */
-	unsigned int link_cuts;	 /* ... and those that cut its data link */
+	uint64_t encrypts_since_us; /* Its Corosync does; 0: it does not. */
 	int64_t clock_offset_ms;
 	char run_dir[PATH_MAX], state_dir[PATH_MAX];
 };

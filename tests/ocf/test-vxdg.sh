@@ -158,6 +158,7 @@ volumes_left() {
 	esac
 	OCF_CHECK_LEVEL=10 run vxdg monitor 190 "volume vol1 is not started" || return
 	OCF_CHECK_LEVEL=10 OCF_RESKEY_io_test=vol2 run vxdg monitor 190 "volume vol1 is not started" || return
+	called "--read=vol2 --except vol1 vol2 vol3 " || return
 	stopped vol3 vol4
 	run vxdg monitor 190 "without: volume vol3 is not started" || return
 	stopped vol4
@@ -277,32 +278,9 @@ disabled_probe() {
 	run vxdg monitor 7
 }
 
-# reads_fail COMMAND: each read of the agent runs it, and fails.
-reads_fail() {
-	cat >"$work/node/bin/dd" <<DD
-#!/bin/sh
-case "\$*" in *of=/dev/null*) ;; *) exec /bin/dd "\$@" ;; esac
-$1
-echo "dd: error reading: Input/output error" >&2
-exit 1
-DD
-	chmod 755 "$work/node/bin/dd"
-}
-
 # The read of the monitor is the first to meet the missing disks.
 disabled_by_read() {
-	started || return
-	# shellcheck disable=SC2016 # it is for the other shell
-	reads_fail 'echo disabled >"$FAKE/groupstate"'
-	OCF_CHECK_LEVEL=10 run vxdg monitor 190 "disk group data is disabled"
-}
-
-# The failed read starts a reconfiguration, which disables the group a second later.
-disabled_by_reconfiguration() {
-	started || return
-	# shellcheck disable=SC2016 # it is for the other shell
-	reads_fail 'echo "reconfig: x" >>"$FAKE/state"
-(sleep 1 && echo disabled >"$FAKE/groupstate" && echo "state: cluster member" >"$FAKE/state") >/dev/null 2>&1 &'
+	started && echo disabled >"$FAKE/verdict" || return
 	OCF_CHECK_LEVEL=10 run vxdg monitor 190 "disk group data is disabled"
 }
 
@@ -488,79 +466,37 @@ without_vxclustd() {
 	started && rm "$FAKE/run.vxclustd" && run vxdg stop 0 && not_called activation=off
 }
 
+# test_agent_resource.c has the verdicts themselves.
 io_test() {
-	started || return
-	OCF_CHECK_LEVEL=10
-	export OCF_CHECK_LEVEL
-	run vxdg monitor 0 || return
-	OCF_RESKEY_io_test=nosuch run vxdg monitor 1 "volume nosuch of disk group data cannot be read" || return
-	printf 'state: cluster member\nreconfig: x\n' >"$FAKE/state"
-	OCF_RESKEY_io_test=nosuch run vxdg monitor 0 || return
-	OCF_CHECK_LEVEL=0 OCF_RESKEY_io_test=nosuch run vxdg monitor 0
+	started && echo "failed volume v1 of disk group data cannot be read" >"$FAKE/verdict" || return
+	: >"$FAKE/calls"
+	run vxdg monitor 0 && not_called --read || return
+	OCF_CHECK_LEVEL=10 OCF_RESKEY_io_test="v1 v2" run vxdg monitor 1 "volume v1 of disk group data cannot be read" &&
+		called "--read=v1 v2 "
 }
 
-# A disk under a volume without a mirror: a stop would not mend it if no node sees it; if others do, it moves what can move.
 lost_disk() {
-	started || return
-	OCF_CHECK_LEVEL=10
-	OCF_RESKEY_io_test="vol1 nosuch"
-	export OCF_CHECK_LEVEL OCF_RESKEY_io_test
-	echo "lost_volumes=other nosuch" >"$FAKE/keys"
-	run vxdg monitor 190 "on a disk that no node sees (vxdisk path --nodes): nosuch" || return
-	OCF_RESKEY_CRM_meta_timeout=20000 run vxdg monitor 190 "on a disk that no node sees" || return # no time to look again
-	echo "lost_volumes=other nosuch2" >"$FAKE/keys"
-	run vxdg monitor 1 "volume nosuch of disk group data cannot be read"
+	started && echo "degraded on a disk that no node sees" >"$FAKE/verdict" || return
+	OCF_CHECK_LEVEL=10 run vxdg monitor 190 "on a disk that no node sees" && run vxdg stop 0 && run vxdg start 0
 }
 
-removed_meanwhile() {
-	started || return
-	reads_fail 'echo "dd: failed to open: No such file or directory" >&2; exit 1'
-	OCF_CHECK_LEVEL=10 run vxdg monitor 0
-}
-
-# A path that comes back: while the monitor looks, and for a start.
-read_fails_once() {
-	started || return
-	# shellcheck disable=SC2016 # it is for the other shell
-	reads_fail '[ ! -e "$FAKE/failed" ] || exit 0; : >"$FAKE/failed"'
-	OCF_CHECK_LEVEL=10 run vxdg monitor 0
+cut_off() {
+	started && echo "cut_off=no data link" >"$FAKE/keys" && echo "failed no data link leads to node a" >"$FAKE/verdict" || return
+	run vxdg monitor 1 "no data link leads to node a"
 }
 
 # All disks are away, and the start is the first to read.
 start_finds_disabled() {
 	member
-	# shellcheck disable=SC2016 # it is for the other shell
-	reads_fail 'echo disabled >"$FAKE/groupstate"'
+	echo disabled >"$FAKE/verdict"
 	run vxdg start 1 "disk group data is disabled"
 }
 
 # Others see the disk, this node does not: what depends on the group is better off elsewhere.
 start_blind() {
 	member
-	OCF_RESKEY_io_test=nosuch OCF_RESKEY_CRM_meta_timeout=25000
-	export OCF_RESKEY_io_test
-	run vxdg start 1 "volume nosuch of disk group data cannot be read"
-}
-
-# As dd in the kernel: nothing ends it, so timeout waits for it, and it keeps open what it writes its errors to.
-stuck_read() {
-	started || return
-	cat >"$work/node/bin/timeout" <<'TIMEOUT'
-#!/bin/sh
-case "$*" in
-*" dd "*)
-	echo $$ >"$FAKE/stuck"
-	exec sleep 300
-	;;
-esac
-exec /usr/bin/timeout "$@"
-TIMEOUT
-	chmod 755 "$work/node/bin/timeout"
-	OCF_RESKEY_CRM_meta_timeout=12000
-	OCF_CHECK_LEVEL=10 run vxdg monitor 1 "cannot be read: no answer"
-	status=$?
-	kill "$(cat "$FAKE/stuck")" || return # it was there all the time
-	return $status
+	echo "failed volume v1 of disk group data cannot be read" >"$FAKE/verdict"
+	run vxdg start 1 "volume v1 of disk group data cannot be read"
 }
 
 degraded() {
@@ -669,7 +605,6 @@ check "a disabled group is degraded until it is enabled again" disabled
 check "... one without volumes, too" disabled_empty
 check "... and for a probe, if its volumes are there" disabled_probe
 check "... and if it is disabled by the monitor's own read" disabled_by_read
-check "... also by a reconfiguration that the read starts" disabled_by_reconfiguration
 check "without vxconfigd the group is degraded, and stop starts vxconfigd" without_vxconfigd
 check "vxconfigd hangs: degraded, and nobody waits for it" mute_vxconfigd
 check "other daemons hang: vxiod is a failure, vxclustd is another resource's" mute_others
@@ -683,16 +618,14 @@ check "a run directory that cannot be written fails nothing" run_unwritable
 check "stop replaces a vxconfigd that hangs" mute_stop
 check "a stop that can change nothing: vxiod says whether it is one" stop_by_vxiod
 check "a disk that no node sees fails no node" lost_disk
-check "nor does a read that fails for a moment" read_fails_once
-check "nor does a volume that is removed during the monitor" removed_meanwhile
 check "a start fails where volumes cannot be read" start_blind
 check "... and when all disks are away" start_finds_disabled
 check "the stop of a disabled group that nobody has open" stop_disabled
 check "a group that is out of sight is no stopped one" stop_too_early
-check "a read that cannot be ended does not hold the monitor up" stuck_read
+check "every monitor fails on a node that is cut off" cut_off
 check "without vxiod" without_vxiod
 check "without vxclustd the gate is shut: stop is done" without_vxclustd
-check "the I/O test, at level 10 only, not during a reconfiguration" io_test
+check "the I/O test, at level 10 only" io_test
 check "a detached plex is degraded" degraded
 check "a monitor is degraded only after Pacemaker has recorded a result of it" degraded_at_first
 check "a monitor asks one question" one_question

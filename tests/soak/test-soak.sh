@@ -303,9 +303,10 @@ disk_loss() {
 
 path_loss() {
 	if [ -n "$LOCAL" ]; then
-		check "$victim loses its data link" lab cut-data "$victim"
+		check "the data cable of $victim is pulled" lab cut-data "$victim"
 		sleep 8
-		check "the link returns" lab heal "$victim"
+		applications_work
+		check "... and plugged in" lab heal "$victim"
 		return
 	fi
 	pick_disk

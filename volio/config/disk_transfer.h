@@ -31,6 +31,7 @@ struct iodisk_remote {
 	/* Worker thread. It waits for the whole transfer. */
 	ssize_t (*run)(struct iodisk_remote *remote, const struct disk_transfer *transfer);
 	_Atomic uint64_t left_ms; /* when its host last left the cluster; 0: never */
+	_Atomic bool is_cut_off;  /* V200: its host is a member, and no link leads there */
 };
 
 /* I/O thread: starts the transfer. */

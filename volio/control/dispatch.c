@@ -41,6 +41,9 @@ static void control_report(struct gather *gather)
 	Vx__Ipc msg = VX__IPC__INIT;
 	Vx__IodReport *report = report_make(ask->iod, ask->query);
 
+	if (ask->query->links) {
+		report->links = network_describe(ask->iod->network);
+	}
 	msg.cookie = ask->cookie;
 	msg.body_case = VX__IPC__BODY_IOD_REPORT;
 	msg.iod_report = report;
@@ -66,6 +69,9 @@ static void control_query(struct iod *iod, uint64_t asker, const Vx__Ipc *reques
 		if (iod->front[i] != NULL && iod->front_table[i]->look != NULL) {
 			iod->front_table[i]->look(iod->front[i], ask->query, &ask->gather);
 		}
+	}
+	if (ask->query->probes_links) {
+		network_probe(iod->network, &ask->gather);
 	}
 	gather_end(&ask->gather, 0, NULL);
 }

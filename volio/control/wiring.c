@@ -75,6 +75,23 @@ static void wiring_on_drained(void *ctx)
 	cluster_poke(((struct iod *)ctx)->cluster);
 }
 
+/* The vxclustd of release 0.4.0 lists no links, and would not understand the event. */
+static void wiring_on_links(void *ctx, const Vx__DataLinks *links, bool tells_vxclustd)
+{
+	struct iod *iod = ctx;
+	Vx__Ipc event = VX__IPC__INIT;
+
+	if (iod->stopping) {
+		return;
+	}
+	event.body_case = VX__IPC__BODY_DATA_LINKS;
+	event.data_links = (Vx__DataLinks *)links;
+	control_event(iod->control, &event);
+	if (tells_vxclustd) {
+		cluster_notify(iod->cluster, &event);
+	}
+}
+
 static const struct cluster_ops cluster_ops = {
 	.step = steps_run,
 	.lost = steps_lost,
@@ -147,7 +164,8 @@ int wiring_connect(struct iod *iod)
 					 .view = wiring_view,
 					 .is_member = wiring_is_member,
 					 .send = wiring_send,
-					 .drained = wiring_on_drained };
+					 .drained = wiring_on_drained,
+					 .links_changed = wiring_on_links };
 	int rc = control_create(iod->loop, &control_ops, iod, &iod->control);
 
 	iod->network = network_create(&env);

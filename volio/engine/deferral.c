@@ -89,7 +89,12 @@ static void deferral_run_end(struct lane_call *call)
 {
 	struct io_request *request = deferral_request(call);
 
-	io_count_end(request, call->result);
+	/* V200: the transfers for it do not wait for a data link, so the request does. */
+	if (call->result == -EIO && request->vio->lane->is_cut_off && !LIFE_MUTANT(V200_SNAPSHOT)) {
+		io_done(request, call->result);
+	} else {
+		io_count_end(request, call->result);
+	}
 }
 
 void deferral_end(struct io_request *request, int error)

@@ -306,6 +306,7 @@ void legs_flush(struct io_request *request)
 {
 	const struct volconf *conf = request->vio->conf;
 
+	request->flush_was_cut_off = false;
 	if (!legs_may(request, conf->disks)) {
 		return;
 	}
@@ -417,7 +418,11 @@ static void leg_failed(struct io_leg *leg, int error)
 	error = error == -EBADF ? -EIO : error; /* the disk is absent (V48), or overdue */
 	leg_count_error(leg, vio);
 	if (leg->kind == LEG_FLUSH) {
+		const bool is_cut_off = leg->disk->remote != NULL && leg->disk->remote->is_cut_off;
+
 		vio->unflushed |= failed;
+		request->flush_was_cut_off |= is_cut_off;
+		request->flush_has_failed |= !is_cut_off;
 	}
 	if (leg->kind == LEG_READ) {
 		leg_read_failed(leg, error);

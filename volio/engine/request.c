@@ -330,6 +330,9 @@ static void io_locked(struct io_request *request)
 		io_restart(request);
 		return;
 	}
+	if (vio->conf->is_fss && request->kind != IO_READ && request->transfer == NULL) {
+		atomic_store_explicit(&vio->lane->fss_written_us, vio->lane->now_us, memory_order_relaxed);
+	}
 	if (vio->fail_ticks > 0) { /* V37 */
 		io_range_leave(vio, &request->range);
 		io_done(request, -EIO);
@@ -449,7 +452,7 @@ void io_start(struct io_request *request)
 	}
 	request->cursor = request->start;
 	request->failed = 0;
-	request->rewrites = false;
+	request->rewrites = request->flush_has_failed = false;
 	request->state = IO_ACTIVE;
 	/* V116: what was read of blank space must stay, so such a read takes the way of a write. */
 	switch (request->kind == IO_READ && io_is_blank(request) && !MUTANT(V116_READ) ? IO_WRITE : request->kind) {
@@ -592,13 +595,16 @@ void io_expire_parked(struct vio *vio)
 	struct io_request *request, *next;
 	/* V61: Corosync may stall before the votes of the detach, and again before its commit. */
 	uint64_t limit_ticks = (VX_PARK_MS + UINT64_C(2) * vio->lane->stall_ms) / VX_DRL_TICK_MS;
+	const bool is_cut_off = vio->lane->is_cut_off;
 	bool tell = false;
 
 	vio->fail_ticks -= vio->fail_ticks > 0;
-	if (vio->awaits_space) {
+	/* V200: no plex is detached for a link that is back. */
+	if (vio->awaits_space || (vio->was_cut_off && !is_cut_off && !TAILQ_EMPTY(&vio->parked))) {
 		vio->awaits_space = false;
 		gate_retry(vio);
 	}
+	vio->was_cut_off = is_cut_off;
 	if ((vio->hold & VIO_HOLD_CLUSTER) != 0) { /* the detach starts again in the next view */
 		TAILQ_FOREACH(request, &vio->parked, link)
 		{

@@ -17,10 +17,27 @@ static bool stranded_has_outage(const struct vio *vio)
 	return stranded_within(vio, vio->outage_us, VX_OUTAGE_AFTER_MS + vio->lane->stall_ms);
 }
 
+/* V200. A transfer for a snapshot does not wait for the link, because another node can make it. */
+static bool stranded_is_cut_off(const struct io_request *request)
+{
+	struct vio *vio = request->vio;
+
+	if (!vio->conf->is_fss || request->transfer != NULL || LIFE_MUTANT(V200_WAIT)) {
+		return false;
+	}
+	if (vio->lane->is_cut_off) {
+		vio->cut_off_us = vio->lane->now_us;
+	}
+	return stranded_within(vio, vio->cut_off_us, VX_OUTAGE_AFTER_MS);
+}
+
 static bool stranded_may_wait(const struct io_request *request)
 {
 	const struct vio *vio = request->vio;
 
+	if (stranded_is_cut_off(request)) {
+		return stranded_within(vio, request->troubled_us, vio->outage_ms);
+	}
 	return !stranded_within(vio, vio->gave_up_us, VX_OUTAGE_AFTER_MS) &&
 	       stranded_within(vio, request->troubled_us,
 			       stranded_has_outage(vio) ? vio->outage_ms : VX_OUTAGE_DOUBT_MS + vio->lane->stall_ms);
@@ -48,11 +65,16 @@ static bool stranded_add(struct io_request *request)
 	return true;
 }
 
-/* A second flush would succeed and mean nothing (V11). A buffer that is overdue is not used again (V54). */
+/*
+ * A second flush would succeed and mean nothing (V11), unless the first has not reached the disk (V200). A buffer that
+ * is overdue is not used again (V54).
+ */
 bool stranded_keep(struct io_request *request)
 {
-	return request->kind != IO_FLUSH && request->own[0].overdue + request->own[1].overdue == 0 &&
-	       stranded_add(request);
+	const bool is_final = request->kind == IO_FLUSH &&
+			      (!request->flush_was_cut_off || request->flush_has_failed || LIFE_MUTANT(V200_FLUSH));
+
+	return !is_final && request->own[0].overdue + request->own[1].overdue == 0 && stranded_add(request);
 }
 
 bool stranded_keep_new(struct io_request *request)

@@ -73,6 +73,8 @@ struct io_request {
 	uint8_t *buffer; /* one of its own; of a subvolume also upper_data */
 	/* The engine's. */
 	struct io_buffer own[2]; /* the second one is used while the first is overdue */
+	bool flush_was_cut_off;	 /* V200: its last attempt has not reached some host, */
+	bool flush_has_failed;	 /* ... and a disk has failed some attempt */
 	bool pooled;		 /* borrowed from the pool, not of the volume's reserve (V74) */
 	bool resident;		 /* of the reserve: used since its buffers were released (V76) */
 	const struct io_request *upper_request; /* of a subvolume: the request of which this is a part */
@@ -184,6 +186,8 @@ struct vio {
 	bool awaits_space; /* V62: held writes run again at the next tick */
 	uint64_t full_until_ms, space_deadline_ms;
 	uint64_t outage_us, gave_up_us; /* when they were last known to be away; one waited in vain */
+	uint64_t cut_off_us;		/* V200: when a request last failed while a host was unreachable */
+	bool was_cut_off;		/* ... and whether one was at the last tick */
 	bool gave_up_on_outage;		/* ... for the end of an outage */
 	struct range_set ranges;
 	struct vio_lease lease;

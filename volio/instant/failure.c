@@ -111,8 +111,10 @@ static void probe_on_read(struct instant_io *io, int error)
 			   VX_BLOCK);
 		return;
 	}
-	bool gives_up =
-		instant->session.tries + 1 >= tries && (error != 0 || !instant_in_outage(instant));
+	/* V200: a node that is cut off from the origin cannot tell whether the others are. */
+	const bool can_judge = error != 0 ? !instant->iod->lane[0]->is_cut_off || LIFE_MUTANT(V200_SNAPSHOT)
+					  : !instant_in_outage(instant);
+	bool gives_up = instant->session.tries + 1 >= tries && can_judge;
 
 	instant->probe = NULL;
 	instant->last_error_ms = clock_ms();

@@ -7,6 +7,7 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
+#include "volio/config/disk_error.h"
 #include "volio/instant/context.h"
 #include "volio/volume/disk_probe.h"
 #include "volio/volume/unreadable.h"
@@ -123,7 +124,10 @@ static bool io_has_timed_out(struct instant_io *io)
 		return false;
 	}
 	io->instant->last_error_ms = io->ticks > 0 ? clock_ms() : io->instant->last_error_ms;
-	io->ticks = volume->conf->written > 1 ? 1 : io->ticks + 1;
+	/* V62: a write that waits for space, as for the log of its only plex, ends by itself too. */
+	io->ticks = volume->conf->written > 1 || disk_error_find(volume->conf, -ENOSPC) != NULL
+			    ? 1
+			    : io->ticks + 1;
 	if (volume->conf->layered) {
 		return limit != 0 && io->ticks > 3 * limit;
 	}

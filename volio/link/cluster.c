@@ -33,6 +33,7 @@ void cluster_register(struct cluster *cluster)
 	Vx__Ipc msg = VX__IPC__INIT;
 
 	reg.client = VX__CLIENT__CLIENT_IOD;
+	reg.has_links = true;
 	reg.pid = (uint32_t)getpid();
 	reg.clean = cluster->ops->is_clean(cluster->iod);
 	cluster->said_unclean = !reg.clean;
@@ -88,6 +89,11 @@ void cluster_send(struct cluster *cluster, const Vx__IodMsg *iod_msg)
 	msg.port_send = &data;
 	cluster_say(cluster, &msg);
 	free(data.data.data);
+}
+
+void cluster_notify(struct cluster *cluster, Vx__Ipc *event)
+{
+	cluster_say(cluster, event);
 }
 
 void cluster_abort_on_conflict(struct cluster *cluster, const char *reason)

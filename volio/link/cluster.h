@@ -63,6 +63,8 @@ const char *cluster_name(const struct cluster *cluster, uint32_t nodeid);
 bool cluster_is_self(const struct cluster *cluster, uint32_t nodeid);
 /* Sends to port v; dropped when the view is not open. */
 void cluster_send(struct cluster *cluster, const Vx__IodMsg *msg);
+/* Sends an event to vxclustd itself. */
+void cluster_notify(struct cluster *cluster, Vx__Ipc *event);
 /* Asks vxclustd to abort the membership of this node, which a reservation excludes; once in a view. */
 void cluster_abort_on_conflict(struct cluster *cluster, const char *reason);
 /* Something changed that a step may wait for: an open, a volume, a job, an operation. */

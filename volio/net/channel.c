@@ -51,7 +51,7 @@ struct channel_call {
 	struct lane_call call;
 	struct channel *channel;
 	enum channel_order order;
-	int fd;
+	struct connection connection;
 };
 
 /* ---- transfers ---- */
@@ -242,7 +242,7 @@ static void channel_run_connect(struct lane_call *call)
 		record->is_in_doubt = false;
 	}
 	channel->fails = false;
-	stream_open(&channel->stream, &ops, channel->lane, connect->fd);
+	stream_open(&channel->stream, &ops, channel->lane, connect->connection);
 	stream_send(&channel->stream);
 	lane_call_end(call, 0);
 }
@@ -281,6 +281,8 @@ static void channel_run_order(struct lane_call *call)
 		if (channel->fails && !channel->stream.is_open) {
 			channel_fail_queued(channel, true);
 		}
+	} else if (order->order == CHANNEL_DISCONNECT) {
+		stream_close(&channel->stream, -ECANCELED);
 	} else if (order->order == CHANNEL_ABANDON || channel_is_silent(channel)) {
 		channel_abandon(channel);
 	}
@@ -303,9 +305,9 @@ static void channel_call(struct channel_call arguments, void (*run)(struct lane_
 	lane_call_send(&call->call);
 }
 
-void channel_connect(struct channel *channel, int fd)
+void channel_connect(struct channel *channel, struct connection connection)
 {
-	channel_call((struct channel_call){ .channel = channel, .fd = fd }, channel_run_connect);
+	channel_call((struct channel_call){ .channel = channel, .connection = connection }, channel_run_connect);
 }
 
 void channel_order(struct channel *channel, enum channel_order order)

@@ -14,6 +14,7 @@
 
 #include "volio/config/disk_transfer.h"
 #include "volio/engine/lane.h"
+#include "volio/net/handshake.h"
 
 struct channel;
 
@@ -23,6 +24,7 @@ struct channel_pool;
 enum channel_order {
 	CHANNEL_WAIT,		   /* Without a connection, transfers wait for the next one. */
 	CHANNEL_FAIL,		   /* Without a connection, they fail unless they are in doubt. */
+	CHANNEL_DISCONNECT,	   /* The connection ends, and its transfers are queued again. */
 	CHANNEL_ABANDON,	   /* The connection ends, and all present transfers fail. */
 	CHANNEL_ABANDON_IF_SILENT, /* The same, if a transfer has had no reply since the last such
 				      order. */
@@ -40,7 +42,7 @@ struct channel *channel_create(struct lane *lane, struct channel_pool *pool, cha
 			       void *ctx);
 void channel_free(struct channel *channel);
 /* The server has confirmed that no earlier write of the channel can land. Implies CHANNEL_WAIT. */
-void channel_connect(struct channel *channel, int fd);
+void channel_connect(struct channel *channel, struct connection connection);
 void channel_order(struct channel *channel, enum channel_order order);
 
 /* ---- the channel's I/O thread ---- */

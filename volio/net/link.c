@@ -15,15 +15,12 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/errors.h"
 #include "base/id.h"
-#include "base/ipc/sockets.h"
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/net/context.h"
-#include "volio/net/handshake.h"
 
 #define FIRST_RETRY_MS 20
 
@@ -39,13 +36,13 @@ struct link {
 	enum link_state state;
 	uint32_t nodeid;
 	uint64_t host_serial;
-	int fd;		      /* that the channel has; -1: none */
+	struct connection connection; /* that the channel has */
 	uint64_t connections; /* that the channel has had */
 	bool has_doubts;
 	uint64_t lost_ms;
 	uint32_t retry_ms;
 	struct loop_timer timer;
-	struct handshake handshake;
+	struct dial dial;
 };
 
 static void link_connect(void *ctx);
@@ -76,16 +73,11 @@ static void link_resolve_doubts(struct link *link)
 
 static const char *link_explain(int error)
 {
-	if (error == -ECONNRESET || error == -EKEYREJECTED) {
-		return "the handshake fails; both nodes need the same key of Corosync";
-	}
-	if (error == -ENOKEY) {
-		return "this node has no key of Corosync";
-	}
-	if (error == -EACCES) {
+	if (error == -ESTALE) {
 		return "that node does not count this one as a member";
 	}
-	return error == -ENODEV ? "that node has not opened it" : vx_strerror(error);
+	return error == -ENODEV ? "that node has not opened it"
+				: "no data link works (vxstatus says why)";
 }
 
 static void link_go_down(struct link *link, int error)
@@ -105,7 +97,7 @@ static void link_go_down(struct link *link, int error)
 
 static void link_retry(struct link *link, int error)
 {
-	handshake_cancel(&link->handshake);
+	handshake_cancel(&link->dial.handshake);
 	if (link->state == LINK_DOWN || clock_ms() - link->lost_ms >= VX_LINK_SILENT_MS) {
 		link_go_down(link, error);
 	}
@@ -115,14 +107,16 @@ static void link_retry(struct link *link, int error)
 
 /* ---- the handshake ---- */
 
-static void link_on_verdict(void *ctx, int error)
+static void link_on_dialled(void *ctx, int error, enum wire_verdict verdict)
 {
 	struct link *link = ctx;
-	enum wire_verdict verdict = WIRE_REFUSED;
 
-	error = error ?: wire_verdict_decode(&link->handshake.wire, &link->network->key, &verdict);
-	if (verdict != WIRE_ACCEPTED) {
-		link_retry(link, error ?: verdict == WIRE_NO_DISK ? -ENODEV : -EACCES);
+	network_note_change(link->network);
+	if (error != 0) {
+		route_note_error(link->network, link->nodeid, link->dial.terms.address, error);
+	}
+	if (error != 0 || verdict != WIRE_ACCEPTED) {
+		link_retry(link, error ?: verdict == WIRE_NO_DISK ? -ENODEV : -ESTALE);
 		return;
 	}
 	if (link->state == LINK_DOWN && link->is_first) {
@@ -131,32 +125,8 @@ static void link_on_verdict(void *ctx, int error)
 	link->state = LINK_UP;
 	link->has_doubts = false;
 	link->connections++;
-	link->fd = handshake_take(&link->handshake);
-	channel_connect(link->channel, link->fd);
-}
-
-static void link_on_greeting(void *ctx, int error)
-{
-	struct link *link = ctx;
-	const struct network *network = link->network;
-	const Vx__View *view = network->env.view(network->env.ctx);
-	struct wire_handshake *wire = &link->handshake.wire;
-	struct wire_hello hello = { .client = network->peers->self,
-				    .server = link->nodeid,
-				    .epoch = view != NULL ? view->epoch : 0,
-				    .channel = link->id };
-	uint8_t nonce[WIRE_NONCE_BYTES];
-
-	snprintf(hello.diskid, sizeof(hello.diskid), "%s", link->diskid);
-	handshake_nonce(nonce);
-	error = error ?: wire_greeting_check(wire);
-	error = error ?: wire_hello_encode(wire, &network->key, nonce, &hello);
-	error = error ?: socket_send(link->handshake.fd, wire->hello, sizeof(wire->hello));
-	if (error != 0) {
-		link_retry(link, error);
-		return;
-	}
-	handshake_await(&link->handshake, wire->verdict, sizeof(wire->verdict), link_on_verdict);
+	link->connection = handshake_take(&link->dial.handshake);
+	channel_connect(link->channel, link->connection);
 }
 
 /* The channel takes a new connection only after it has given the last one back. */
@@ -164,10 +134,9 @@ static void link_connect(void *ctx)
 {
 	struct link *link = ctx;
 	const Vx__Peer *host = network_peer(link->network, link->nodeid);
-	struct wire_handshake *wire = &link->handshake.wire;
-	int fd = -ENOKEY;
+	int error = 0;
 
-	if (link->state == LINK_ABSENT || link->fd >= 0 || link->handshake.fd >= 0) {
+	if (link->state == LINK_ABSENT || link->connection.fd >= 0 || dial_is_running(&link->dial)) {
 		return;
 	}
 	loop_timer_cancel(&link->timer);
@@ -178,15 +147,17 @@ static void link_connect(void *ctx)
 		}
 		return;
 	}
-	if (link->network->has_key) {
-		fd = socket_connect_tcp(host->exports->address, (uint16_t)host->exports->port);
-	}
-	if (fd < 0) {
-		link_retry(link, fd);
+
+	const char *address = route_address(link->network, link->nodeid, &error);
+
+	if (address == NULL) {
+		link_retry(link, error);
 		return;
 	}
-	link->handshake.fd = fd;
-	handshake_await(&link->handshake, wire->greeting, sizeof(wire->greeting), link_on_greeting);
+	error = dial_start(&link->dial, link->nodeid, address);
+	if (error != 0) {
+		link_on_dialled(link, error, WIRE_REFUSED);
+	}
 }
 
 /* ---- events ---- */
@@ -194,18 +165,62 @@ static void link_connect(void *ctx)
 static void link_on_ended(void *ctx, int error, bool has_doubts)
 {
 	struct link *link = ctx;
-	const bool was_silent = error == -ETIMEDOUT || error == -EHOSTUNREACH;
+	const bool was_silent =
+		error == -ETIMEDOUT || error == -EHOSTUNREACH || error == -ENETUNREACH;
 
-	socket_close(link->fd);
-	link->fd = -1;
+	connection_close(&link->connection);
 	if (link->state == LINK_UP) {
 		link->state = LINK_CONNECTING;
 		link->has_doubts = has_doubts;
-		link->lost_ms = clock_ms() - (was_silent ? VX_LINK_SILENT_MS : 0);
+		link->lost_ms = clock_ms() - (was_silent ? VX_PATH_SILENT_MS : 0);
+		if (was_silent) {
+			route_note_error(link->network, link->nodeid, link->dial.terms.address, error);
+		}
 	}
 	link->retry_ms = 0;
 	loop_timer_set(link->network->env.loop, &link->timer,
-		       error == -EPROTO ? VX_LINK_RETRY_MS : 0, link_connect, link);
+		       error == -EPROTO || error == -EBADMSG ? VX_LINK_RETRY_MS : 0, link_connect,
+		       link);
+	network_note_change(link->network);
+}
+
+/* V189 holds across the change, because the host treats it like any new connection. */
+void link_on_route(struct link *link, const void *ctx)
+{
+	const struct connection_terms *terms = &link->dial.terms;
+	int error = 0;
+
+	(void)ctx;
+	if (link->state == LINK_ABSENT) {
+		return;
+	}
+
+	const Vx__Peer *host = network_peer(link->network, link->nodeid);
+	const char *address = route_address(link->network, link->nodeid, &error);
+
+	if (address == NULL && link->connection.fd < 0 && !link_is_dialling(link)) {
+		link->dial.terms.address[0] = '\0'; /* It connects as soon as a path works. */
+	}
+	if (address == NULL ||
+	    (strcmp(address, terms->address) == 0 && terms_hold(link->network, host, terms))) {
+		return;
+	}
+	if (link->connection.fd >= 0) {
+		channel_order(link->channel, CHANNEL_DISCONNECT);
+	} else if (peer_export(host, link->diskid) != NULL) {
+		handshake_cancel(&link->dial.handshake);
+		link_connect(link);
+	}
+}
+
+bool link_is_dialling(const struct link *link)
+{
+	return dial_is_running(&link->dial);
+}
+
+bool link_is_up(const struct link *link)
+{
+	return link->state == LINK_UP;
 }
 
 void link_set_host(struct link *link, const Vx__Peer *host)
@@ -215,13 +230,13 @@ void link_set_host(struct link *link, const Vx__Peer *host)
 	if (link->state != LINK_ABSENT && (host == NULL || host->serial != link->host_serial)) {
 		link->state = LINK_ABSENT;
 		loop_timer_cancel(&link->timer);
-		handshake_cancel(&link->handshake);
+		handshake_cancel(&link->dial.handshake);
 		channel_order(link->channel, CHANNEL_FAIL);
 		link_abandon(link); /* R31 */
 	}
 	if (is_exported &&
 	    (link->state == LINK_ABSENT ||
-	     (link->state == LINK_DOWN && !link->timer.armed && link->handshake.fd < 0))) {
+	     (link->state == LINK_DOWN && !link->timer.armed && !dial_is_running(&link->dial)))) {
 		link->state = LINK_CONNECTING;
 		link->nodeid = host->nodeid;
 		link->host_serial = host->serial;
@@ -273,8 +288,10 @@ struct link *link_create(struct network *network, unsigned int lane, const char 
 			       .diskid = diskid,
 			       .is_first = lane == 0,
 			       .id = id_make_u64(),
-			       .fd = -1,
-			       .handshake = { .loop = network->env.loop, .ctx = link, .fd = -1 } };
+			       .connection = CONNECTION_NONE };
+	dial_init(&link->dial, network, link, link_on_dialled);
+	link->dial.hello.channel = link->id;
+	snprintf(link->dial.hello.diskid, sizeof(link->dial.hello.diskid), "%s", diskid);
 	link->channel =
 		channel_create(network->env.lane[lane], network->pool[lane], link_on_ended, link);
 	return link;
@@ -283,10 +300,8 @@ struct link *link_create(struct network *network, unsigned int lane, const char 
 void link_free(struct link *link)
 {
 	loop_timer_cancel(&link->timer);
-	handshake_cancel(&link->handshake);
-	if (link->fd >= 0) {
-		socket_close(link->fd);
-	}
+	handshake_cancel(&link->dial.handshake);
+	connection_close(&link->connection);
 	channel_free(link->channel);
 	free(link);
 }

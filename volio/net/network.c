@@ -16,7 +16,7 @@ struct network *network_create(const struct network_env *env)
 	struct network *network = record_alloc(1, sizeof(*network));
 
 	network->env = *env;
-	network->tcp = network->local = (struct listener){ .network = network, .fd = -1 };
+	listeners_init(network);
 	TAILQ_INIT(&network->clients);
 	return network;
 }
@@ -24,11 +24,16 @@ struct network *network_create(const struct network_env *env)
 void network_free(struct network *network)
 {
 	if (network != NULL) {
+		proto_free(network->peers);
+		network->peers = NULL;
+		routes_update(network);
 		loop_timer_cancel(&network->stop_timer);
+		loop_timer_cancel(&network->change_timer);
+		listeners_free(network);
 		server_free(network);
 		exports_free(network);
 		remote_disks_free(network);
-		proto_free(network->peers);
+		proto_free(network->reported);
 		free(network);
 	}
 }
@@ -59,17 +64,111 @@ static void network_on_stop_timer(void *ctx)
 	}
 }
 
+/* ---- the links ---- */
+
+int network_send_probe(struct handshake *handshake)
+{
+	static const uint8_t zeroes[WIRE_PROBE_BYTES];
+
+	return handshake_send(handshake, zeroes, sizeof(zeroes));
+}
+
+static Vx__DataLinks *links_describe(const struct network *network)
+{
+	Vx__DataLinks *links = PROTO_NEW(vx__data_links, Vx__DataLinks);
+
+	routes_describe(network, links);
+	listeners_describe(network, links);
+	remote_disks_find_cuts(network, links);
+	for (unsigned int i = 0; i < network->env.lane_count; i++) {
+		network->env.lane[i]->is_cut_off = links->n_unreachable > 0;
+	}
+	return links;
+}
+
+Vx__DataLinks *network_describe(const struct network *network)
+{
+	Vx__DataLinks *links = links_describe(network);
+
+	for (unsigned int i = 0; i < network->env.lane_count; i++) {
+		const uint64_t written_ms = network->env.lane[i]->fss_written_us / 1000;
+
+		links->is_writing |= written_ms != 0 && clock_ms() < written_ms + VX_SIDE_WRITING_MS;
+	}
+	return links;
+}
+
+static void network_on_change(void *ctx)
+{
+	struct network *network = ctx;
+
+	remote_disks_each_link(network, link_on_route, NULL);
+
+	Vx__DataLinks *links = links_describe(network);
+
+	if (network->reported == NULL || !proto_equal(network->reported, links)) {
+		network->env.links_changed(
+			network->env.ctx, links,
+			network->peers != NULL &&
+				peer_has_links(network_peer(network, network->peers->self)));
+	}
+	proto_free(network->reported);
+	network->reported = links;
+}
+
+void network_note_change(struct network *network)
+{
+	if (network->peers != NULL || network->reported != NULL) {
+		loop_timer_set(network->env.loop, &network->change_timer, 0, network_on_change,
+			       network);
+	}
+}
+
+/* ---- the cluster ---- */
+
+/* The vxclustd of release 0.4.0 lists no links. */
+static void peer_add_announced_link(Vx__Peer *peer)
+{
+	if (peer->n_link == 0 && peer->exports != NULL && peer->exports->address[0] != '\0') {
+		PROTO_ADD(peer->link, peer->n_link, PROTO_NEW(vx__peer_link, Vx__PeerLink));
+		proto_string_set(&peer->link[0]->address, peer->exports->address);
+		peer->link[0]->carries_data = peer->link[0]->is_connected = true;
+	}
+}
+
+static void network_set_key(struct network *network, ProtobufCBinaryData given)
+{
+	struct wire_key key = { { 0 } };
+
+	network->has_key = given.len > 0 && wire_key_derive(given.data, given.len, &key) == 0;
+	network->key_serial += memcmp(key.bytes, network->key.bytes, sizeof(key.bytes)) != 0;
+	network->key = key;
+	explicit_bzero(&key, sizeof(key));
+	if (given.len > 0) {
+		explicit_bzero(given.data, given.len);
+	}
+}
+
+/* The peers or the protocol have changed. */
+static void network_update(struct network *network)
+{
+	routes_update(network);
+	remote_disks_update(network);
+	server_update(network);
+	listeners_update(network);
+	network_note_change(network);
+}
+
 void network_set_peers(struct network *network, const Vx__Peers *peers)
 {
 	proto_free(network->peers);
 	network->peers = peers != NULL && peers->n_peer > 0 ? proto_clone(peers) : NULL;
-	network->has_key = network->peers != NULL && peers->key.len > 0 &&
-			   wire_key_derive(peers->key.data, peers->key.len, &network->key) == 0;
-	if (network->peers != NULL) {
-		explicit_bzero(network->peers->key.data, network->peers->key.len);
+	for (size_t i = 0; network->peers != NULL && i < network->peers->n_peer; i++) {
+		peer_add_announced_link(network->peers->peer[i]);
 	}
-	remote_disks_update(network);
-	server_update(network);
+	network_set_key(network,
+			network->peers != NULL ? network->peers->key : (ProtobufCBinaryData){ 0 });
+	network_update(network);
 	if (!network->stop_timer.armed) {
 		network_on_stop_timer(network);
 	}
@@ -96,6 +195,7 @@ void network_begin_view(struct network *network)
 {
 	network_resume(network);
 	server_cut(network, !LIFE_MUTANT(R31_VIEW));
+	network_update(network);
 }
 
 void network_send_cut(const struct network *network, const Vx__ChannelCut *cut)

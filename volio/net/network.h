@@ -32,6 +32,8 @@ struct network_env {
 	void (*send)(void *ctx, const Vx__IodMsg *msg);
 	/* network_is_drained() may have become true. */
 	void (*drained)(void *ctx);
+	/* The state of the data links has changed. */
+	void (*links_changed)(void *ctx, const Vx__DataLinks *links, bool tells_vxclustd);
 };
 
 struct network *network_create(const struct network_env *env);
@@ -45,6 +47,11 @@ void network_set_exports(struct network *network, const Vx__Exports *exports,
 void network_set_peers(struct network *network, const Vx__Peers *peers);
 /* Returns a disk for the path of a disk that another node exports, or NULL for another path. */
 struct iodisk *network_open(struct network *network, const Vx__DiskPath *path);
+
+/* Returns the state of the data links, which the caller frees. */
+Vx__DataLinks *network_describe(const struct network *network);
+/* Connects anew on each link. The gather waits for the results. */
+void network_probe(struct network *network, struct gather *gather);
 
 /* R31: the view is closed, or this node aborts. */
 void network_stop(struct network *network);

@@ -204,6 +204,52 @@ void remote_disks_each_link(const struct network *network,
 	}
 }
 
+/*
+ * Connections that were made earlier may work although no new one can be made. When a path works
+ * again, transfers still fail until the channels have their connections.
+ */
+static bool remote_is_cut_off(const struct remote_disk *remote, const Vx__Peer *host)
+{
+	const struct network *network = remote->network;
+	const Vx__View *view = network->env.view(network->env.ctx);
+	const Vx__Export *export = peer_export(host, remote->name.diskid);
+	bool is_member = false, is_up = true, is_dialling = false;
+	int error = 0;
+
+	if (export == NULL || export->is_shared || view == NULL ||
+	    view->protocol < VX_PROTOCOL_DATA_LINKS) {
+		return false;
+	}
+	for (size_t i = 0; i < view->n_member; i++) {
+		is_member |= view->member[i]->nodeid == host->nodeid;
+	}
+	for (unsigned int lane = 0; lane < network->env.lane_count; lane++) {
+		is_up &= link_is_up(remote->link[lane]);
+		is_dialling |= link_is_dialling(remote->link[lane]);
+	}
+	return is_member && !is_up &&
+	       (route_address(network, host->nodeid, &error) == NULL ||
+		(remote->ops.is_cut_off && is_dialling));
+}
+
+void remote_disks_find_cuts(const struct network *network, Vx__DataLinks *links)
+{
+	for (struct remote_disk *remote = LIST_FIRST(&network->remote_disks); remote != NULL;
+	     remote = LIST_NEXT(remote, entry)) {
+		const Vx__Peer *host = remote_host(remote);
+		const bool is_cut_off = remote_is_cut_off(remote, host);
+		bool is_new = is_cut_off;
+
+		remote->ops.is_cut_off = is_cut_off;
+		for (size_t i = 0; is_new && i < links->n_unreachable; i++) {
+			is_new = links->unreachable[i] != host->nodeid;
+		}
+		if (is_new) {
+			PROTO_ADD(links->unreachable, links->n_unreachable, host->nodeid);
+		}
+	}
+}
+
 void remote_disks_free(struct network *network)
 {
 	for (struct remote_disk *remote = LIST_FIRST(&network->remote_disks), *next = NULL;

@@ -1,28 +1,25 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Accepts connections, decides who may use which disk (V188), and cuts those that may not any more.
+ * Takes connections, decides who may use which disk (V188), and cuts those that may not any more.
  * The clients are the vxiods of other nodes, which use this node's exports, and this node's
  * vxconfigd, which uses the exports of other nodes.
  *
  *   GREETED --a valid hello--> WAITING --the channel's earlier session has ended--> SERVED --> CUT
  */
 #include <errno.h>
-#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/errors.h"
 #include "base/ipc/sockets.h"
 #include "base/log.h"
 #include "base/mutant.h"
-#include "base/paths.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/net/context.h"
 #include "volio/net/handshake.h"
 #include "volio/net/session.h"
 
-#define ACCEPTS_IN_A_TURN 64
+#define REFUSAL_LOG_MS 60000
 #define DRAIN_CHECK_MS 250
 
 enum client_state { CLIENT_GREETED, CLIENT_WAITING, CLIENT_SERVED, CLIENT_CUT };
@@ -35,10 +32,11 @@ struct client {
 	struct handshake handshake;
 	struct wire_hello hello;
 	uint64_t peer_serial;
+	struct connection_terms terms;
 	char path[REMOTE_PATH_SIZE]; /* that a local client asks for */
 
 	struct session *session;
-	int fd;
+	struct connection connection;
 	struct iodisk *disk;
 	struct session_layout layout;
 	uint64_t cut_ms;
@@ -65,7 +63,7 @@ static void client_free(struct client *client)
 
 	if (client->session != NULL) {
 		session_free(client->session);
-		socket_close(client->fd);
+		connection_close(&client->connection);
 		network->session_count--;
 	} else {
 		handshake_cancel(&client->handshake);
@@ -182,7 +180,7 @@ static void client_serve(struct client *client)
 	const unsigned int lane =
 		client->is_local ? 0 : network->next_lane++ % network->env.lane_count;
 	const struct session_spec spec = { .lane = network->env.lane[lane],
-					   .fd = client->handshake.fd,
+					   .connection = client->handshake.connection,
 					   .disk = client->disk,
 					   .layout = client->layout,
 					   .depth = client->is_local ? 1 : VX_SESSION_DEPTH,
@@ -195,7 +193,7 @@ static void client_serve(struct client *client)
 		return;
 	}
 	client->state = CLIENT_SERVED;
-	client->fd = handshake_take(&client->handshake);
+	client->connection = handshake_take(&client->handshake);
 	network->handshake_count--;
 	network->session_count++;
 	if (!client->is_local) {
@@ -229,7 +227,7 @@ static void client_answer(struct client *client)
 		verdict = client->disk != NULL ? WIRE_ACCEPTED : WIRE_NO_DISK;
 	}
 	if (wire_verdict_encode(wire, &network->key, verdict) == 0 &&
-	    socket_send(client->handshake.fd, wire->verdict, sizeof(wire->verdict)) == 0 &&
+	    handshake_send(&client->handshake, wire->verdict, sizeof(wire->verdict)) == 0 &&
 	    verdict == WIRE_ACCEPTED) {
 		client_serve(client);
 	} else {
@@ -246,14 +244,76 @@ static void channel_cut(struct network *network, uint32_t nodeid, uint64_t chann
 	}
 }
 
+static void server_log_refusal(struct network *network, const char *address, const char *why)
+{
+	if (network->refusal_logged_ms == 0 ||
+	    clock_ms() - network->refusal_logged_ms >= REFUSAL_LOG_MS) {
+		network->refusal_logged_ms = clock_ms();
+		log_warning("a connection from %s to the data port is closed: %s", address, why);
+	}
+}
+
+/* Any other error is that of a client that has given up. */
+static void client_refuse(struct client *client, int error)
+{
+	if (error == -EKEYREJECTED || error == -ETIMEDOUT) {
+		server_log_refusal(client->network, client->terms.address,
+				   error == -ETIMEDOUT ? "it is silent" : "it lacks Corosync's key");
+	} else if (error == -EPROTONOSUPPORT) {
+		server_log_refusal(client->network, client->terms.address, "it is not encrypted");
+	}
+	client_free(client);
+}
+
+static void client_on_probe(void *ctx, int error)
+{
+	struct client *client = ctx;
+
+	if (error == 0) {
+		(void)network_send_probe(&client->handshake);
+	}
+	client_free(client);
+}
+
+static void client_answer_probe(struct client *client)
+{
+	struct wire_handshake *wire = &client->handshake.wire;
+
+	if (wire_verdict_encode(wire, &client->network->key, WIRE_NO_DISK) != 0 ||
+	    handshake_send(&client->handshake, wire->verdict, sizeof(wire->verdict)) != 0) {
+		client_free(client);
+		return;
+	}
+	handshake_await(&client->handshake, client->network->probe_sink, WIRE_PROBE_BYTES,
+			client_on_probe);
+}
+
+/* The terms may have changed since the greeting, and only the hello names the node for certain. */
+static int client_check_terms(struct client *client)
+{
+	const struct network *network = client->network;
+	const Vx__Peer *peer = network_peer(network, client->hello.client);
+	const bool is_encrypted = client->handshake.connection.tls != NULL;
+
+	client->terms.is_encrypted = is_encrypted || LIFE_MUTANT(V199_REQUIRE);
+	if (!client->terms.is_encrypted && terms_now(network, peer, "").is_encrypted) {
+		return -EPROTONOSUPPORT;
+	}
+	return terms_hold(network, peer, &client->terms) ? 0 : -ESTALE;
+}
+
 static void client_on_hello(void *ctx, int error)
 {
 	struct client *client = ctx;
 	struct network *network = client->network;
 
-	if (error != 0 || !network->has_key ||
-	    wire_hello_decode(&client->handshake.wire, &network->key, &client->hello) != 0) {
-		client_free(client);
+	error = error ?: network->has_key ? 0 : -ENOKEY;
+	error = error ?: wire_hello_decode(&client->handshake.wire, &network->key, &client->hello);
+	error = error ?: client_check_terms(client);
+	if (error != 0) {
+		client_refuse(client, error);
+	} else if (wire_hello_is_probe(&client->hello)) {
+		client_answer_probe(client);
 	} else if (!server_admits(network, &client->hello)) {
 		client_answer(client);
 	} else {
@@ -264,18 +324,54 @@ static void client_on_hello(void *ctx, int error)
 	}
 }
 
-static void client_greet(struct client *client)
+static void client_on_encrypted(void *ctx, int error)
+{
+	struct client *client = ctx;
+	struct wire_handshake *wire = &client->handshake.wire;
+
+	if (error != 0) {
+		client_refuse(client, error);
+	} else {
+		handshake_await(&client->handshake, wire->hello, sizeof(wire->hello), client_on_hello);
+	}
+}
+
+/* The first bytes ask for TLS, or begin the random nonce of a hello. */
+static void client_on_first_bytes(void *ctx, int error)
+{
+	struct client *client = ctx;
+	uint8_t *hello = client->handshake.wire.hello;
+
+	error = error ?: client->network->has_key ? 0 : -ENOKEY;
+	if (error == 0 && memcmp(hello, WIRE_START_TLS, WIRE_START_TLS_BYTES) == 0) {
+		error = handshake_encrypt(&client->handshake, true, &client->network->key,
+					  client_on_encrypted);
+	} else if (error == 0) {
+		handshake_await(&client->handshake, hello + WIRE_START_TLS_BYTES,
+				WIRE_HELLO_BYTES - WIRE_START_TLS_BYTES, client_on_hello);
+	}
+	if (error != 0) {
+		client_refuse(client, error);
+	}
+}
+
+static void client_greet(struct client *client, const Vx__Peer *peer, const char *address)
 {
 	struct wire_handshake *wire = &client->handshake.wire;
 	uint8_t nonce[WIRE_NONCE_BYTES];
 
+	client->terms = terms_now(client->network, peer, address);
+	terms_apply(client->network, &client->terms, client->handshake.connection.fd);
 	handshake_nonce(nonce);
-	wire_greeting_encode(wire, nonce);
-	if (socket_send(client->handshake.fd, wire->greeting, sizeof(wire->greeting)) != 0) {
+	wire_greeting_encode(wire, nonce,
+			     client->terms.is_encrypted && !LIFE_MUTANT(V199_REQUIRE)
+				     ? WIRE_KNOWS_TLS | WIRE_WANTS_TLS
+				     : WIRE_KNOWS_TLS);
+	if (handshake_send(&client->handshake, wire->greeting, sizeof(wire->greeting)) != 0) {
 		client_free(client);
 		return;
 	}
-	handshake_await(&client->handshake, wire->hello, sizeof(wire->hello), client_on_hello);
+	handshake_await(&client->handshake, wire->hello, WIRE_START_TLS_BYTES, client_on_first_bytes);
 }
 
 void server_on_cut_request(struct network *network, uint32_t from, const Vx__ChannelCut *cut)
@@ -319,14 +415,14 @@ static void client_on_path(void *ctx, int error)
 	}
 	remote_reply_encode(&reply, bytes);
 	wire_oldstyle_encode(client->layout.size, bytes + REMOTE_REPLY_BYTES);
-	if (socket_send(client->handshake.fd, bytes, sizeof(bytes)) == 0 && export != NULL) {
+	if (handshake_send(&client->handshake, bytes, sizeof(bytes)) == 0 && export != NULL) {
 		client_serve(client);
 	} else {
 		client_free(client);
 	}
 }
 
-/* ---- listeners ---- */
+/* ---- new connections ---- */
 
 /* Connections that never finish their handshake must not keep a member out. */
 static void server_make_room(struct network *network)
@@ -341,7 +437,7 @@ static void server_make_room(struct network *network)
 	}
 }
 
-static void client_create(struct network *network, int fd, bool is_local)
+static struct client *client_create(struct network *network, int fd, bool is_local)
 {
 	struct client *client = record_alloc(1, sizeof(*client));
 
@@ -349,94 +445,41 @@ static void client_create(struct network *network, int fd, bool is_local)
 	client->network = network;
 	client->is_local = is_local;
 	client->handshake =
-		(struct handshake){ .loop = network->env.loop, .ctx = client, .fd = fd };
+		(struct handshake){ .loop = network->env.loop, .ctx = client, .connection.fd = fd };
 	TAILQ_INSERT_TAIL(&network->clients, client, link);
 	network->handshake_count++;
+	return client;
+}
+
+/* A node of release 0.4.0 does not choose its source address, so it may come from any. */
+void server_on_connection(struct network *network, int fd, bool is_local)
+{
+	char address[SOCKET_ADDRESS_SIZE];
+	const Vx__Peer *peer = NULL;
+	bool takes_any = false;
+
 	if (is_local) {
+		struct client *client = client_create(network, fd, true);
+
 		handshake_await(&client->handshake, client->path, sizeof(client->path),
 				client_on_path);
-	} else {
-		client_greet(client);
+		return;
 	}
-}
+	socket_peer_address(fd, address);
+	for (size_t i = 0; i < network->peers->n_peer; i++) {
+		const Vx__Peer *each = network->peers->peer[i];
 
-static void listener_close(struct listener *listener)
-{
-	if (listener->fd >= 0) {
-		loop_fd_del(listener->network->env.loop, listener->fd);
-		socket_close(listener->fd);
-		listener->fd = -1;
+		peer = peer_link_at(each, address) != NULL ? each : peer;
+		takes_any |= !peer_has_links(each);
 	}
-}
-
-static void server_on_listen_timer(void *ctx)
-{
-	server_update(ctx);
-}
-
-static void listener_fail(struct listener *listener, int error)
-{
-	struct network *network = listener->network;
-
-	if (error != listener->error) {
-		log_err("exported disks cannot be used: vxiod cannot listen at %s: %s",
-			listener->name, vx_strerror(error));
+	if (peer != NULL || takes_any) {
+		client_greet(client_create(network, fd, false), peer, address);
+		return;
 	}
-	listener->error = error;
-	listener_close(listener);
-	loop_timer_set(network->env.loop, &network->listen_timer, VX_LINK_RETRY_MS,
-		       server_on_listen_timer, network);
-}
-
-static void listener_on_readable(void *ctx, int revents)
-{
-	struct listener *listener = ctx;
-	int fd = 0;
-
-	(void)revents;
-	for (int i = 0; i < ACCEPTS_IN_A_TURN && (fd = socket_accept(listener->fd)) >= 0; i++) {
-		client_create(listener->network, fd, listener == &listener->network->local);
+	if (address[0] != '\0') {
+		server_log_refusal(network, address, "no node of the cluster has that address");
 	}
-	if (fd == -EMFILE || fd == -ENFILE || fd == -ENOMEM) { /* The loop would spin. */
-		listener_fail(listener, fd);
-	}
-}
-
-static void listener_open(struct listener *listener, int fd)
-{
-	int error = fd;
-
-	if (fd >= 0) {
-		listener->fd = fd;
-		error = loop_fd_add(listener->network->env.loop, fd, POLLIN, listener_on_readable,
-				    listener);
-	}
-	if (error != 0) {
-		listener_fail(listener, error);
-	}
-	listener->error = error;
-}
-
-static void server_listen(struct network *network)
-{
-	const Vx__Peer *self =
-		network->peers != NULL ? network_peer(network, network->peers->self) : NULL;
-	const Vx__Exports *own = self != NULL ? self->exports : NULL;
-
-	if (own == NULL || own->n_disk == 0 || !network->has_key) {
-		listener_close(&network->tcp);
-	} else if (network->tcp.fd < 0) {
-		snprintf(network->tcp.name, sizeof(network->tcp.name), "%s port %u", own->address,
-			 own->port);
-		listener_open(&network->tcp, socket_listen_tcp(own->address, (uint16_t)own->port));
-	}
-	if (network->peers == NULL) {
-		listener_close(&network->local);
-	} else if (network->local.fd < 0) {
-		snprintf(network->local.name, sizeof(network->local.name), "%s/" PATH_REMOTE_SOCKET,
-			 path_run_dir());
-		listener_open(&network->local, socket_listen_local(network->local.name));
-	}
+	socket_close(fd);
 }
 
 /* ---- cutting ---- */
@@ -447,6 +490,9 @@ static bool client_may_stay(const struct client *client)
 	struct session_layout layout = { 0 };
 
 	if ((peer == NULL || peer->serial != client->peer_serial) && !LIFE_MUTANT(R30_CUT)) {
+		return false;
+	}
+	if (peer != NULL && !terms_hold(client->network, peer, &client->terms)) {
 		return false;
 	}
 	return client->session == NULL ||
@@ -462,14 +508,13 @@ void server_update(struct network *network)
 			client_cut(client);
 		}
 	}
-	server_listen(network);
 }
 
 void server_cut(struct network *network, bool all_nodes)
 {
 	for_each_client (client, network) {
 		if (client->state == CLIENT_SERVED &&
-		    (client->is_local ? socket_has_hung_up(client->fd) : all_nodes)) {
+		    (client->is_local ? socket_has_hung_up(client->connection.fd) : all_nodes)) {
 			client_cut(client);
 		}
 	}
@@ -488,10 +533,7 @@ bool network_is_drained(const struct network *network)
 
 void server_free(struct network *network)
 {
-	loop_timer_cancel(&network->listen_timer);
 	loop_timer_cancel(&network->drain_timer);
-	listener_close(&network->tcp);
-	listener_close(&network->local);
 	for_each_client (client, network) {
 		client_free(client);
 	}

@@ -202,7 +202,7 @@ static void session_run_start(struct lane_call *call)
 	};
 	struct session *session = call->ctx;
 
-	stream_open(&session->stream, &ops, session->spec.lane, session->spec.fd);
+	stream_open(&session->stream, &ops, session->spec.lane, session->spec.connection);
 }
 
 static void session_run_cut(struct lane_call *call)

@@ -9,6 +9,7 @@
 
 #include "volio/config/iodisk.h"
 #include "volio/engine/lane.h"
+#include "volio/net/handshake.h"
 
 struct session;
 
@@ -21,7 +22,7 @@ struct session_layout {
 
 struct session_spec {
 	struct lane *lane;
-	int fd;
+	struct connection connection;
 	struct iodisk *disk;
 	struct session_layout layout;
 	uint32_t depth; /* the requests that run at one time; at most VX_SESSION_DEPTH */
@@ -30,7 +31,7 @@ struct session_spec {
 	void *ctx;
 };
 
-/* Returns NULL if there is no memory for the buffers. The caller keeps the socket and the disk. */
+/* Returns NULL if there is no memory for the buffers. The caller keeps the connection and the disk. */
 struct session *session_start(const struct session_spec *spec);
 /* The session begins no further transfer, whatever has arrived at its socket. */
 void session_cut(struct session *session);

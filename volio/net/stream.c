@@ -47,22 +47,46 @@ static void payload_advance(struct stream *stream, uint32_t length)
 	}
 }
 
-/* The rest of a payload goes straight to its place. */
-static void stream_receive(struct stream *stream)
+static void stream_advance(struct stream *stream, uint32_t length)
 {
-	struct ring *ring = stream->lane->ring;
+	if (stream->payload_left == 0) {
+		stream->end += length;
+	} else if (stream->error == 0) {
+		payload_advance(stream, length);
+	}
+}
 
-	stream->is_receiving = true;
+/* The rest of a payload goes straight to its place. Returns false if the stream must wait. */
+static bool stream_receive(struct stream *stream)
+{
+	const bool is_payload = stream->payload_left > 0;
+
 	stream->end -= stream->begin;
 	memmove(stream->buffer, stream->buffer + stream->begin, stream->end);
 	stream->begin = 0;
-	if (stream->payload_left > 0) {
-		ring_receive(ring, &stream->receive_op, stream->fd, stream->payload,
-			     stream->payload_left, true);
-	} else {
-		ring_receive(ring, &stream->receive_op, stream->fd, stream->buffer + stream->end,
-			     STREAM_BUFFER_BYTES - stream->end, false);
+
+	struct iovec room = { stream->buffer + stream->end, STREAM_BUFFER_BYTES - stream->end };
+
+	if (is_payload) {
+		room = (struct iovec){ stream->payload, stream->payload_left };
 	}
+	if (stream->tls != NULL) {
+		const ssize_t length = tls_read(stream->tls, room.iov_base, room.iov_len);
+
+		if (length > 0) {
+			stream_advance(stream, (uint32_t)length);
+			return true;
+		}
+		if (length != -EAGAIN) {
+			stream_close(stream, (int)length);
+			return false;
+		}
+		room = tls_input(stream->tls);
+	}
+	stream->is_receiving = true;
+	ring_receive(stream->lane->ring, &stream->receive_op, stream->fd, room.iov_base,
+		     (uint32_t)room.iov_len, is_payload && stream->tls == NULL);
+	return false;
 }
 
 /* Returns false if the stream must wait. */
@@ -72,8 +96,7 @@ static bool stream_parse_next(struct stream *stream)
 	const uint8_t *bytes = stream->buffer + stream->begin;
 
 	if (available < (stream->payload_left > 0 ? 1 : stream->ops->received_header_bytes)) {
-		stream_receive(stream);
-		return false;
+		return stream_receive(stream);
 	}
 	if (stream->payload_left > 0) {
 		const uint32_t length = MIN(available, stream->payload_left);
@@ -112,10 +135,10 @@ static void stream_on_received(struct ring_op *op, int result)
 
 	if (result <= 0 && result != -EINTR) {
 		stream_close(stream, result ?: -ECONNRESET);
-	} else if (result > 0 && stream->payload_left == 0) {
-		stream->end += (uint32_t)result;
-	} else if (result > 0 && stream->error == 0) {
-		payload_advance(stream, (uint32_t)result);
+	} else if (result > 0 && stream->tls != NULL) {
+		tls_received(stream->tls, (size_t)result);
+	} else if (result > 0) {
+		stream_advance(stream, (uint32_t)result);
 	}
 	stream->is_receiving = false;
 	stream_resume(stream);
@@ -128,6 +151,65 @@ void stream_send(struct stream *stream)
 	if (stream_is_usable(stream) && !stream->is_sending) {
 		lane_at_end(stream->lane, &stream->round_end);
 	}
+}
+
+static void message_advance(struct msghdr *message, size_t length)
+{
+	while (message->msg_iovlen > 0 && length >= message->msg_iov->iov_len) {
+		length -= message->msg_iov->iov_len;
+		message->msg_iov++;
+		message->msg_iovlen--;
+	}
+	if (message->msg_iovlen > 0) {
+		message->msg_iov->iov_base = (uint8_t *)message->msg_iov->iov_base + length;
+		message->msg_iov->iov_len -= length;
+	}
+}
+
+/* A long piece is encrypted where it lies, and short ones share a record. */
+static int stream_encrypt_record(struct stream *stream)
+{
+	struct msghdr *sending = &stream->sending;
+	const uint8_t *record = sending->msg_iov->iov_base;
+	size_t length = 0;
+
+	if (sending->msg_iov->iov_len >= TLS_RECORD_BYTES) {
+		message_advance(sending, TLS_RECORD_BYTES);
+		return tls_write(stream->tls, record, TLS_RECORD_BYTES);
+	}
+	while (sending->msg_iovlen > 0 && length < TLS_RECORD_BYTES) {
+		const size_t part = MIN(sending->msg_iov->iov_len, TLS_RECORD_BYTES - length);
+
+		memcpy(stream->record + length, sending->msg_iov->iov_base, part);
+		message_advance(sending, part);
+		length += part;
+	}
+	return tls_write(stream->tls, stream->record, length);
+}
+
+/* Returns false if nothing is left to send. */
+static bool stream_transmit(struct stream *stream)
+{
+	const struct msghdr *message = &stream->sending;
+
+	if (stream->tls != NULL) {
+		while (stream->error == 0 && message->msg_iovlen > 0 && tls_can_write(stream->tls)) {
+			const int error = stream_encrypt_record(stream);
+
+			if (error != 0) {
+				stream_close(stream, error);
+			}
+		}
+		stream->encrypted_vector = tls_output(stream->tls);
+		stream->encrypted = (struct msghdr){ .msg_iov = &stream->encrypted_vector,
+						     .msg_iovlen = stream->encrypted_vector.iov_len > 0 };
+		message = &stream->encrypted;
+	}
+	if (stream->error != 0 || message->msg_iovlen == 0) {
+		return false;
+	}
+	ring_send(stream->lane->ring, &stream->send_op, stream->fd, message);
+	return true;
 }
 
 static void stream_on_round_end(struct lane_end *end)
@@ -151,20 +233,8 @@ static void stream_on_round_end(struct lane_end *end)
 	if (count > 0) {
 		stream->is_sending = true;
 		stream->sending = (struct msghdr){ .msg_iov = stream->vector, .msg_iovlen = count };
-		ring_send(stream->lane->ring, &stream->send_op, stream->fd, &stream->sending);
-	}
-}
-
-static void message_advance(struct msghdr *message, size_t length)
-{
-	while (message->msg_iovlen > 0 && length >= message->msg_iov->iov_len) {
-		length -= message->msg_iov->iov_len;
-		message->msg_iov++;
-		message->msg_iovlen--;
-	}
-	if (message->msg_iovlen > 0) {
-		message->msg_iov->iov_base = (uint8_t *)message->msg_iov->iov_base + length;
-		message->msg_iov->iov_len -= length;
+		stream->is_sending = stream_transmit(stream);
+		stream_end_if_idle(stream);
 	}
 }
 
@@ -175,9 +245,12 @@ static void stream_on_sent(struct ring_op *op, int result)
 	if (result <= 0 && result != -EINTR) {
 		stream_close(stream, result ?: -EPIPE);
 	}
-	message_advance(&stream->sending, result > 0 ? (size_t)result : 0);
-	if (stream->error == 0 && stream->sending.msg_iovlen > 0) {
-		ring_send(stream->lane->ring, op, stream->fd, &stream->sending);
+	if (result > 0 && stream->tls != NULL) {
+		tls_sent(stream->tls, (size_t)result);
+	} else if (result > 0) {
+		message_advance(&stream->sending, (size_t)result);
+	}
+	if (stream_transmit(stream)) {
 		return;
 	}
 	if (stream->error == 0 && stream->ops->on_sent != NULL) {
@@ -188,16 +261,18 @@ static void stream_on_sent(struct ring_op *op, int result)
 	stream_end_if_idle(stream);
 }
 
-void stream_open(struct stream *stream, const struct stream_ops *ops, struct lane *lane, int fd)
+void stream_open(struct stream *stream, const struct stream_ops *ops, struct lane *lane,
+		 struct connection connection)
 {
 	memset(stream, 0, offsetof(struct stream, buffer));
 	stream->ops = ops;
 	stream->lane = lane;
-	stream->fd = fd;
+	stream->fd = connection.fd;
+	stream->tls = connection.tls;
 	stream->is_open = true;
 	stream->receive_op.done = stream_on_received;
 	stream->send_op.done = stream_on_sent;
 	stream->round_end.run = stream_on_round_end;
 	lane->has_streams = true;
-	stream_receive(stream);
+	stream_resume(stream);
 }

@@ -7,7 +7,7 @@
 #define VX_VOLIO_NET_STREAM_H
 
 #include "volio/engine/lane.h"
-#include "volio/net/wire.h"
+#include "volio/net/handshake.h"
 
 #define STREAM_BATCH 32
 #define STREAM_BUFFER_BYTES (UINT32_C(64) << 10)
@@ -41,6 +41,7 @@ struct stream {
 	const struct stream_ops *ops;
 	struct lane *lane;
 	int fd;
+	struct tls *tls; /* NULL: it is not encrypted */
 	int error; /* not 0: it is ending */
 	bool is_open, is_receiving, is_sending, is_parsing;
 
@@ -51,15 +52,19 @@ struct stream {
 
 	struct lane_end round_end;
 	struct ring_op send_op;
-	struct msghdr sending;
+	struct msghdr sending; /* what is not sent yet, or with TLS not encrypted yet */
+	struct msghdr encrypted;
+	struct iovec encrypted_vector;
 	struct stream_message message[STREAM_BATCH];
 	struct iovec vector[2 * STREAM_BATCH];
 
 	uint8_t buffer[STREAM_BUFFER_BYTES];
+	uint8_t record[TLS_RECORD_BYTES]; /* gathers short pieces for TLS */
 };
 
-/* The caller keeps the socket, and closes it after on_end(). */
-void stream_open(struct stream *stream, const struct stream_ops *ops, struct lane *lane, int fd);
+/* The caller keeps the connection, and closes it after on_end(). */
+void stream_open(struct stream *stream, const struct stream_ops *ops, struct lane *lane,
+		 struct connection connection);
 /* Parses and sends nothing more. on_end() follows, perhaps from this call. */
 void stream_close(struct stream *stream, int error);
 /* length is not 0. */

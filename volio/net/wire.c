@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The bytes on a connection between two vxiods. Only this file calls GnuTLS. */
+/* The bytes on a connection between two vxiods. */
 #include "volio/net/wire.h"
 
 #include <errno.h>
@@ -60,24 +60,26 @@ static int proof_check(const struct wire_handshake *handshake, const struct wire
 	return 0;
 }
 
-void wire_greeting_encode(struct wire_handshake *handshake, const uint8_t *nonce)
+void wire_greeting_encode(struct wire_handshake *handshake, const uint8_t *nonce, uint32_t flags)
 {
 	struct cursor cursor = cursor_write(handshake->greeting, WIRE_GREETING_BYTES);
 
 	cursor_put_bytes(&cursor, MAGIC, MAGIC_BYTES);
 	cursor_put(&cursor, VERSION, 4);
-	cursor_put(&cursor, 0, 4);
+	cursor_put(&cursor, flags, 4);
 	cursor_put_bytes(&cursor, nonce, WIRE_NONCE_BYTES);
 }
 
-int wire_greeting_check(const struct wire_handshake *handshake)
+int wire_greeting_decode(const struct wire_handshake *handshake, uint32_t *out_flags)
 {
 	struct cursor cursor = cursor_read(handshake->greeting, WIRE_GREETING_BYTES);
 
-	if (memcmp(cursor_get_bytes(&cursor, MAGIC_BYTES), MAGIC, MAGIC_BYTES) != 0) {
+	if (memcmp(cursor_get_bytes(&cursor, MAGIC_BYTES), MAGIC, MAGIC_BYTES) != 0 ||
+	    cursor_get(&cursor, 4) != VERSION) {
 		return -EPROTO;
 	}
-	return cursor_get(&cursor, 4) == VERSION ? 0 : -EPROTO;
+	*out_flags = (uint32_t)cursor_get(&cursor, 4);
+	return 0;
 }
 
 int wire_hello_encode(struct wire_handshake *handshake, const struct wire_key *key,

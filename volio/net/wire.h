@@ -7,13 +7,15 @@
  *
  *   server    0  8   "VXHADISK"     client   48  32  nonce         server  200  4   verdict
  *             8  4   version 1               80  4   client's id           204  4   zero
- *            12  4   zero                    84  4   server's id           208  32  proof
+ *            12  4   flags                   84  4   server's id           208  32  proof
  *            16  32  nonce                   88  8   client's epoch
  *                                            96  8   channel
  *                                           104  64  disk id
  *                                           168  32  proof
  *
- * NBD's transmission phase follows, with simple replies.
+ * For TLS (V199) the client answers the greeting with WIRE_START_TLS, and all the rest goes inside
+ * TLS. NBD's transmission phase follows, with simple replies. A hello without a disk id is a probe
+ * (V197): after the verdict the client sends WIRE_PROBE_BYTES, and the server as many.
  */
 #ifndef VX_VOLIO_NET_WIRE_H
 #define VX_VOLIO_NET_WIRE_H
@@ -33,6 +35,13 @@
 #define WIRE_REQUEST_BYTES 28
 #define WIRE_REPLY_BYTES 16
 #define WIRE_OLDSTYLE_BYTES 152
+#define WIRE_START_TLS "VXHA-TLS"
+#define WIRE_START_TLS_BYTES 8
+#define WIRE_PROBE_BYTES 10000 /* more than a jumbo frame holds */
+
+/* The flags of the greeting. Release 0.4.0 sends none, and ignores them. */
+#define WIRE_KNOWS_TLS 1u /* and probes */
+#define WIRE_WANTS_TLS 2u
 
 struct wire_key {
 	uint8_t bytes[WIRE_KEY_BYTES];
@@ -52,6 +61,11 @@ struct wire_hello {
 	char diskid[REMOTE_DISKID_SIZE];
 };
 
+static inline bool wire_hello_is_probe(const struct wire_hello *hello)
+{
+	return hello->diskid[0] == '\0';
+}
+
 enum wire_verdict {
 	WIRE_ACCEPTED, /* This one and the next also say that the channel's earlier I/O has ended.
 			*/
@@ -65,10 +79,10 @@ int wire_hello_encode(struct wire_handshake *handshake, const struct wire_key *k
 		      const uint8_t *nonce, const struct wire_hello *hello);
 int wire_verdict_encode(struct wire_handshake *handshake, const struct wire_key *key,
 			enum wire_verdict verdict);
-void wire_greeting_encode(struct wire_handshake *handshake, const uint8_t *nonce);
+void wire_greeting_encode(struct wire_handshake *handshake, const uint8_t *nonce, uint32_t flags);
 
 /* The next three return 0, -EPROTO, or -EKEYREJECTED for a wrong proof. */
-int wire_greeting_check(const struct wire_handshake *handshake);
+int wire_greeting_decode(const struct wire_handshake *handshake, uint32_t *out_flags);
 int wire_hello_decode(const struct wire_handshake *handshake, const struct wire_key *key,
 		      struct wire_hello *out_hello);
 int wire_verdict_decode(const struct wire_handshake *handshake, const struct wire_key *key,

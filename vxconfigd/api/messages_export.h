@@ -13,6 +13,8 @@
 	X(EXPORT_NEEDS_FSS, 2152, INVAL, \
 	  "Device %s: is exported by node %s, and only a shared disk group with fss takes it " \
 	  "(vxdg -s -o fss init, vxdg set fss=on, or vxdg -s import)") \
+	X(EXPORT_FORGOTTEN, 2155, NOTFOUND, \
+	  "Device %s: if that is the disk %s of node %.*s, export it there first (vxdisk export %s)") \
 	X(EXPORT_KEEPS_FSS, 2153, INVAL, "Disk group %s: needs fss=on, because node %s exports its disk %s") \
 	X(EXPORT_NO_HOST, 2154, NOTFOUND, "Host %s: exports no disk of disk group %s (vxdisk list shows the exported disks)")
 /* clang-format on */

@@ -13,6 +13,7 @@ static const char *const verbs[] = {
 	[INTERNAL_VERIFIED] = "verified",
 	[INTERNAL_COPIES] = "copies",
 	[INTERNAL_GONE] = "gone",
+	[INTERNAL_SIDE] = "chooseside",
 	[INTERNAL_MARK] = "markdetaches",
 	[INTERNAL_PROOFS] = "recordproofs",
 	[INTERNAL_REATTACH] = "reattach",

@@ -18,6 +18,7 @@ enum internal_verb {
 	INTERNAL_REACHED,   /* volume, sector, the operations that are complete below it (V120) */
 	INTERNAL_COPIES,    /* the master looks at the disks, and places the copies anew (D23) */
 	INTERNAL_GONE,	    /* what is on disks that no node sees is detached (V58) */
+	INTERNAL_SIDE,	    /* the same for the disks that the chosen side cannot reach (T35) */
 	INTERNAL_FINISH,    /* the last step of a refresh or restore (V95) */
 	INTERNAL_GROUP_MOVE,   /* the next step of a move between groups (T25) */
 	INTERNAL_RELAYOUT,  /* volume: the next step of its relayout (V160) */

@@ -4,6 +4,7 @@
 #define VX_VXCONFIGD_GROUP_CONTEXT_H
 
 #include "vxconfigd/group/configd.h"
+#include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/leaving.h"
 
 struct group_context {
@@ -17,6 +18,7 @@ struct group_context {
 	bool exports_are_open; /* it has opened them all */
 	struct backups *backups;
 	struct leaving leaving;
+	struct disk_access access;
 };
 
 #endif

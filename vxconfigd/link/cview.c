@@ -13,7 +13,6 @@ static void cview_peers_clear(struct cview *cluster)
 {
 	for (size_t i = 0; i < cluster->peer_count; i++) {
 		proto_free(cluster->peer[i].state);
-		proto_free(cluster->peer[i].access);
 		cluster->peer[i] = (struct peer){ 0 };
 	}
 	cluster->peer_count = 0;

@@ -20,7 +20,6 @@ struct peer {
 	bool join;  /* it came back and asked for the groups (T13) */
 	uint64_t join_serial;
 	Vx__CfgState *state;	/* what it has reported in this view; NULL: nothing yet */
-	Vx__DiskAccess *access; /* its last report in this view; NULL: none */
 };
 
 struct cview {
@@ -38,7 +37,6 @@ struct cview {
 	Vx__View *view; /* the last one; NULL: none yet */
 	struct peer peer[VX_NODES_MAX];
 	size_t peer_count;
-	uint64_t reported_ms; /* of this node's first disk access report in this view */
 	bool wait_view;	      /* nothing begins until the next view */
 	bool wait_fencing;    /* that view must fence the former members of a group (T17) */
 	bool held;	      /* vxclustd has asked for prestop (R9) */

@@ -105,6 +105,8 @@ static void iod_on_message(void *ctx, const Vx__Ipc *msg)
 		iod->ops->plex_error(iod->ctx, msg->iod_plex_error);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_OUTAGE) {
 		iod->ops->stranded(iod->ctx);
+	} else if (msg->body_case == VX__IPC__BODY_DATA_LINKS) {
+		iod->ops->links(iod->ctx, msg->data_links);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_DISK_HEALTH) {
 		iod->ops->disk_health(iod->ctx, msg->iod_disk_health);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_UNREADABLE) {

@@ -21,6 +21,7 @@ struct iod_ops {
 	void (*instant)(void *ctx, const Vx__IodInstant *event);
 	void (*plex_error)(void *ctx, const Vx__IodPlexError *event);
 	void (*stranded)(void *ctx);
+	void (*links)(void *ctx, const Vx__DataLinks *links);
 	void (*disk_health)(void *ctx, const Vx__IodDiskHealth *event);
 	void (*unreadable)(void *ctx, const Vx__IodUnreadable *event);
 	void (*lease_lost)(void *ctx, const char *dgid);

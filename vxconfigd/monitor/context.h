@@ -19,6 +19,12 @@ struct monitor_context {
 	/* sight.c: the node that this master has proposed in its place; itself or 0 means none. */
 	uint32_t asked_master;
 
+	/* sides.c */
+	struct loop_timer side_timer;
+	bool side_is_querying, side_is_scanning;
+	uint64_t side_asked_ms; /* when another master was last asked for */
+	size_t side_turn;
+
 	/* group_moves.c */
 	unsigned int move_requests; /* those that await their reply */
 	bool moves_progressed;	    /* one of the last requests has succeeded */

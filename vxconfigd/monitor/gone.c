@@ -18,7 +18,7 @@
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/internal.h"
-#include "vxconfigd/server/server.h"
+#include "vxconfigd/monitor/reach_poll.h"
 
 /* The master asks for the transactions that the notes wait for. */
 static void gone_record(struct configd *configd)
@@ -61,12 +61,12 @@ static bool gone_is_looked_for(const struct group *group)
 	       group_misses_disk(group) && gone_matters(group, disk_is_seen_or_hangs, group->configd->disks);
 }
 
-static void gone_note(struct group *group, const Vx__Reply *paths)
+static void gone_note(struct group *group, const struct reach_table *table)
 {
 	for (size_t i = 0; i < group->config->n_dm; i++) {
 		const char *diskid = group->config->dm[i]->diskid;
 
-		if (!disk_is_seen_or_hangs(group->configd->disks, diskid) && !gone_is_reached(paths, diskid)) {
+		if (!disk_is_seen_or_hangs(group->configd->disks, diskid) && reach_of_disk(table, diskid) == REACH_NONE) {
 			gone_add(&group->lost, diskid);
 		}
 	}
@@ -78,19 +78,15 @@ static void gone_note(struct group *group, const Vx__Reply *paths)
 	}
 }
 
-static void gone_on_paths(void *ctx, const Vx__Reply *paths)
+static void gone_on_polled(void *ctx, const struct reach_table *table)
 {
 	struct configd *configd = ctx;
 	struct group *group;
-	bool answered = paths->n_node > 0;
 
-	for (size_t i = 0; i < paths->n_node; i++) { /* who did not may need the disk */
-		answered = answered && paths->node[i]->io != NULL;
-	}
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		if (answered && gone_is_looked_for(group)) {
-			gone_note(group, paths);
+		if (gone_is_looked_for(group)) {
+			gone_note(group, table);
 		}
 	}
 	gone_record(configd);
@@ -129,7 +125,7 @@ static void gone_on_scanned(void *ctx)
 	gone->seen = 0;
 	gone->looking = false;
 	if (matters && cview_is_master(&configd->cluster) && cview_is_settled(&configd->cluster)) {
-		server_paths_internal(configd, gone_on_paths, configd);
+		reach_poll(configd, gone_on_polled, configd);
 	}
 }
 

@@ -93,19 +93,6 @@ int heal_plan(struct group *group, enum internal_verb verb, const Vx__Config *co
 	return heal_pass_plan(heal->pass, verb, config, env, out_plan);
 }
 
-/* A slave judges by the reports of the periodic scans. The master asks the nodes instead. */
-static enum disk_reach reach_reported(const struct group *group, const char *diskid)
-{
-	const struct cview *cluster = &group->configd->cluster;
-
-	for (size_t i = 0; i < cluster->peer_count; i++) {
-		if (cluster->peer[i].access == NULL) {
-			return REACH_UNKNOWN;
-		}
-	}
-	return disk_access_is_lost(group, diskid) ? REACH_NONE : REACH_SOME;
-}
-
 static void disks_refresh(struct heal_group *heal, const struct group *group, uint64_t now_ms)
 {
 	const Vx__Config *config = group->config;
@@ -139,8 +126,8 @@ static void disks_refresh(struct heal_group *heal, const struct group *group, ui
 			heal->failed_ms = heal->check_ms = now_ms;
 			heal->obstacle[0] = '\0';
 		} else if (!cview_is_master(&group->configd->cluster)) {
-			heal_disk_observe(&disk->history, reach_reported(group, disk->diskid),
-					  now_ms);
+			heal_disk_follow(&disk->history, &disk_access_of(group->configd)->table,
+					 disk->diskid, now_ms);
 		}
 	}
 	free(heal->disk);

@@ -18,8 +18,10 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/monitor/copies_keep.h"
 #include "vxconfigd/monitor/heal_group.h"
 #include "vxconfigd/monitor/internal.h"
+#include "vxconfigd/monitor/reach_poll.h"
 #include "vxconfigd/plan/disk/plan_reattach.h"
 #include "vxconfigd/plan/disk/plan_relocate.h"
 #include "vxconfigd/server/server.h"
@@ -35,7 +37,7 @@ struct heal_pass {
 	size_t batch_first, batch_count; /* those of them that one transaction reattaches */
 	struct subdisk_proof proof[PROOFS_MAX];
 	size_t proof_count;
-	Vx__Reply *paths;
+	const struct reach_table *table; /* NULL until all nodes have scanned */
 	uint64_t dead[VX_DISKS_MAX]; /* the disks to relocate from */
 	size_t dead_count;
 	bool reattach_planned;
@@ -45,7 +47,6 @@ struct heal_pass {
 static void pass_end(struct heal_pass *pass)
 {
 	pass->heal->pass = NULL;
-	proto_free(pass->paths);
 	free(pass->failed);
 	free(pass);
 }
@@ -62,27 +63,11 @@ static struct group *pass_group(struct heal_pass *pass)
 	return group;
 }
 
-static enum disk_reach reach_of(const Vx__Reply *paths, const char *diskid)
-{
-	size_t reaching = 0;
-
-	for (size_t i = 0; i < paths->n_node; i++) {
-		if (paths->node[i]->io == NULL) {
-			return REACH_UNKNOWN;
-		}
-		reaching += report_has_path(paths->node[i]->io, diskid);
-	}
-	if (paths->n_node == 0) {
-		return REACH_UNKNOWN;
-	}
-	return reaching == 0 ? REACH_NONE : reaching == paths->n_node ? REACH_ALL : REACH_SOME;
-}
-
 /* ---- relocate ---- */
 
 static bool disk_is_usable(void *ctx, const char *diskid)
 {
-	return reach_of(ctx, diskid) == REACH_ALL;
+	return reach_of_disk(ctx, diskid) == REACH_ALL;
 }
 
 static void pass_on_relocated(void *ctx, const Vx__Reply *reply)
@@ -124,7 +109,7 @@ static void pass_relocate(struct heal_pass *pass, const struct group *group)
 		const struct heal_entry *disk = heal_group_disk(heal, dm->diskid);
 
 		if (disk != NULL && disk->has_failed_plex && pass->dead_count < VX_DISKS_MAX &&
-		    reach_of(pass->paths, dm->diskid) == disk->history.reach &&
+		    reach_of_disk(pass->table, dm->diskid) == disk->history.reach &&
 		    heal_may_relocate(&disk->history, now_ms,
 				      heal->settings->relocation_delay_ms)) {
 			pass->dead[pass->dead_count++] = dm->rid;
@@ -209,7 +194,7 @@ static bool plex_may_reattach(const struct heal_pass *pass, const Vx__Config *co
 		const char *diskid = subdisk_disk(config, sd)->diskid;
 		const struct heal_entry *disk = heal_group_disk(pass->heal, diskid);
 
-		if (disk == NULL || reach_of(pass->paths, diskid) != REACH_ALL ||
+		if (disk == NULL || reach_of_disk(pass->table, diskid) != REACH_ALL ||
 		    !heal_may_reattach(&disk->history, clock_ms())) {
 			return false;
 		}
@@ -241,7 +226,7 @@ static void pass_observe(struct heal_pass *pass, const struct group *group)
 		if (disk == NULL || !disk->has_failed_plex) {
 			continue;
 		}
-		heal_disk_observe(&disk->history, reach_of(pass->paths, dm->diskid), clock_ms());
+		heal_disk_follow(&disk->history, pass->table, dm->diskid, clock_ms());
 		if (disk->history.reach == REACH_ALL && heal_backoff_ms(&disk->history) > 0 &&
 		    !disk->backoff_logged) {
 			log_warning("dg=%s the last reattach on disk %s did not last: the next one "
@@ -254,7 +239,7 @@ static void pass_observe(struct heal_pass *pass, const struct group *group)
 	}
 }
 
-static void pass_on_paths(void *ctx, const Vx__Reply *paths)
+static void pass_on_polled(void *ctx, const struct reach_table *table)
 {
 	struct heal_pass *pass = ctx;
 	const struct group *group = pass_group(pass);
@@ -263,8 +248,12 @@ static void pass_on_paths(void *ctx, const Vx__Reply *paths)
 	if (group == NULL) {
 		return;
 	}
-	pass->paths = proto_clone(paths);
+	pass->table = table;
 	pass_observe(pass, group);
+	/* D61: a host that is back gets its copies before the resync lets another one leave. */
+	if (group->config->dg->fss) {
+		copies_keep(group->configd);
+	}
 
 	const Vx__Config *config = group->config;
 	const uint32_t waiting = pass_waiting_sites(pass, group);
@@ -298,7 +287,7 @@ static void pass_scan(struct heal_pass *pass)
 	}
 	heal->check_ms = now_ms + (now_ms - heal->failed_ms < CHECK_OFTEN_FOR_MS ? VX_HEAL_CHECK_MS
 										 : VX_LOOKOUT_MS);
-	server_paths_internal(heal->configd, pass_on_paths, pass);
+	reach_poll(heal->configd, pass_on_polled, pass);
 }
 
 /* ---- proofs ---- */
@@ -445,7 +434,7 @@ int heal_pass_plan(struct heal_pass *pass, enum internal_verb verb, const Vx__Co
 	const struct relocate_disks disks = { .failed_rid = pass->dead,
 					      .failed_count = pass->dead_count,
 					      .is_usable = disk_is_usable,
-					      .ctx = pass->paths };
+					      .ctx = (void *)pass->table };
 
 	/* What the nodes reported is void in another view. */
 	if (cview_epoch(&pass->heal->configd->cluster) != pass->epoch) {
@@ -458,7 +447,7 @@ int heal_pass_plan(struct heal_pass *pass, enum internal_verb verb, const Vx__Co
 		return plan_record_proofs(config, pass->proof, pass->proof_count, out_plan);
 	}
 	/* T30: what a host got after its handover would have no proof. */
-	if (pass->paths == NULL || server_host_is_leaving(pass->heal->configd)) {
+	if (pass->table == NULL || server_host_is_leaving(pass->heal->configd)) {
 		return -VX_E_STALE;
 	}
 	if (verb == INTERNAL_RELOCATE) {

@@ -12,6 +12,15 @@ void heal_disk_observe(struct heal_disk *disk, enum disk_reach reach, uint64_t n
 	}
 }
 
+void heal_disk_follow(struct heal_disk *disk, const struct reach_table *table, const char *diskid,
+		      uint64_t now_ms)
+{
+	const uint64_t since_ms = reach_since_ms(table, diskid);
+
+	heal_disk_observe(disk, reach_of_disk(table, diskid), now_ms);
+	disk->reach_since_ms = since_ms > disk->reach_since_ms ? since_ms : disk->reach_since_ms;
+}
+
 void heal_disk_set_healthy(struct heal_disk *disk, uint64_t now_ms)
 {
 	disk->reach = REACH_UNKNOWN;

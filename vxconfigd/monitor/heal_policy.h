@@ -6,10 +6,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "vxconfigd/group/reach_table.h"
 #include "vxha.pb-c.h"
-
-/* Which nodes can access a disk. */
-enum disk_reach { REACH_UNKNOWN, REACH_NONE, REACH_SOME, REACH_ALL };
 
 /* The recent history of one disk. Zeroes: it has none. */
 struct heal_disk {
@@ -23,6 +21,9 @@ struct heal_disk {
 
 /* The disk holds a failed plex, and these nodes can access it. */
 void heal_disk_observe(struct heal_disk *disk, enum disk_reach reach, uint64_t now_ms);
+/* The same by the table, which also knows of a break between two calls. */
+void heal_disk_follow(struct heal_disk *disk, const struct reach_table *table, const char *diskid,
+		      uint64_t now_ms);
 /* The disk holds no failed plex. */
 void heal_disk_set_healthy(struct heal_disk *disk, uint64_t now_ms);
 /* Takes over from the disk's record whether and why it is failing (V97). */

@@ -9,16 +9,19 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/private.h"
+#include "vxconfigd/group/side.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/failing.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/lookout.h"
 #include "vxconfigd/monitor/outage.h"
 #include "vxconfigd/monitor/shipping.h"
+#include "vxconfigd/monitor/sides.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/server.h"
 
@@ -158,6 +161,13 @@ static void plex_error_report(struct configd *configd, const Vx__IodPlexError *e
 	log_err("dgid=%s vol=%" PRIu64 " plex=%" PRIu64 " %s at %" PRIu64 ": %s", event->dgid,
 		event->vol_rid, event->plex_rid, event->write ? "write error" : "I/O error", event->offset,
 		vx_strerror(event->error));
+	/* T35: the master decides for all plexes at once. Until then a write is held for its detach. */
+	if (plex != NULL && side_hides_plex(group, plex) && !LIFE_MUTANT(T35_HOLD)) {
+		if (event->write && side_excludes(configd, configd->cluster.self)) {
+			iod_fail_writes(configd, event->dgid, event->vol_rid);
+		}
+		return;
+	}
 	if (!event->write) {
 		event_look(configd, event->dgid, event->vol_rid, event->plex_rid);
 		return;
@@ -198,10 +208,16 @@ static void on_lease_lost(void *ctx, const char *dgid)
 	lookout_soon(private);
 }
 
+static void on_links(void *ctx, const Vx__DataLinks *links)
+{
+	sides_on_links(ctx, links);
+}
+
 static void on_connection(void *ctx)
 {
-	const struct configd *configd = ctx;
+	struct configd *configd = ctx;
 
+	sides_on_links(configd, NULL);
 	if (configd->sibling != NULL) {
 		private_follow_vxiod(configd->sibling);
 	}
@@ -213,6 +229,7 @@ const struct iod_ops iod_events = { .synced = on_synced,
 				    .connection = on_connection,
 				    .plex_error = on_plex_error,
 				    .stranded = on_stranded,
+				    .links = on_links,
 				    .disk_health = on_disk_health,
 				    .unreadable = on_unreadable,
 				    .lease_lost = on_lease_lost };

@@ -13,22 +13,22 @@
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/monitor/context.h"
-#include "vxconfigd/server/server.h"
+#include "vxconfigd/monitor/reach_poll.h"
 
-static bool config_is_reached(const Vx__Config *config, const Vx__Reply *paths)
+static bool config_is_reached(const Vx__Config *config, const struct reach_table *table)
 {
 	for_each_disk (dm, config) {
-		if (gone_is_reached(paths, dm->diskid)) {
+		if (reach_has_any(table, dm->diskid)) {
 			return true;
 		}
 	}
 	return false;
 }
 
-static bool others_reach_more(const struct group *group, const Vx__Reply *paths)
+static bool others_reach_more(const struct group *group, const struct reach_table *table)
 {
 	for_each_disk (dm, group->config) {
-		if (gone_is_reached(paths, dm->diskid) &&
+		if (reach_has_any(table, dm->diskid) &&
 		    !disk_is_seen(group->configd->disks, dm->diskid)) {
 			return true;
 		}
@@ -54,7 +54,7 @@ static void outage_notify(struct group *group)
 	iod_call(configd->iod, &msg, event_on_told, NULL);
 }
 
-static void outage_on_paths(void *ctx, const Vx__Reply *paths)
+static void outage_on_polled(void *ctx, const struct reach_table *table)
 {
 	struct configd *sender = ctx;
 	struct group *group = NULL;
@@ -68,10 +68,10 @@ static void outage_on_paths(void *ctx, const Vx__Reply *paths)
 			continue;
 		}
 
-		bool is_away = !config_is_reached(group->config, paths);
+		bool is_away = !config_is_reached(group->config, table);
 
 		group->outage_is_judged = true;
-		if (is_away || (paths->n_node > 1 && !others_reach_more(group, paths))) {
+		if (is_away || (table->count > 1 && !others_reach_more(group, table))) {
 			group->outage_until_ms = clock_ms() + VX_OUTAGE_AFTER_MS;
 		}
 		if (is_away) {
@@ -89,7 +89,7 @@ void outage_check(struct configd *configd)
 	if (sender != NULL && sender->cluster.member &&
 	    clock_ms() >= shared->monitor_context->outage_next_ms) {
 		shared->monitor_context->outage_next_ms = clock_ms() + VX_OUTAGE_LOOK_MS;
-		server_paths_internal(sender, outage_on_paths, sender);
+		reach_poll(sender, outage_on_polled, sender);
 	}
 }
 

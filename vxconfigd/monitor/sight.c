@@ -3,7 +3,7 @@
 #include "vxconfigd/monitor/sight.h"
 
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/group/group.h"
+#include "vxconfigd/group/side.h"
 #include "vxconfigd/monitor/context.h"
 
 /*
@@ -38,14 +38,15 @@ static bool sight_is_better(const struct configd *configd, const struct peer *on
 }
 
 /* own if nobody sees more. */
-static const struct peer *sight_best(const struct configd *configd, const struct peer *own, uint32_t except)
+static const struct peer *sight_best(struct configd *configd, const struct peer *own, uint32_t except)
 {
 	const struct peer *best = own;
 
 	for (size_t i = 0; i < configd->cluster.peer_count; i++) {
 		const struct peer *peer = &configd->cluster.peer[i];
 
-		if (peer->nodeid != except && peer->ready && sight_is_better(configd, best, peer)) {
+		if (peer->nodeid != except && peer->ready && !side_excludes(configd, peer->nodeid) &&
+		    sight_is_better(configd, best, peer)) {
 			best = peer;
 		}
 	}

@@ -20,6 +20,7 @@
 #include "vxconfigd/server/relay.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/group/shelf.h"
+#include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/reconfig/look.h"
 #include "vxconfigd/txn/txn_run.h"
@@ -445,8 +446,7 @@ void steps_on_peer(struct configd *configd, uint32_t nodeid, bool up)
 	log_notice("node=%s vxconfigd is not running", cview_name(&configd->cluster, nodeid));
 	peer->ready = false;
 	peer->join = false;
-	proto_free(peer->access);
-	peer->access = NULL;
+	disk_access_forget(configd, nodeid);
 	if (!configd->steps->decided) { /* its state must come again */
 		proto_free(peer->state);
 		peer->state = NULL;

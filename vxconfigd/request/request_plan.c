@@ -24,6 +24,7 @@
 #include "vxconfigd/request/ownership.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/group/shelf.h"
+#include "vxconfigd/group/side.h"
 #include "vxconfigd/txn/txn_run.h"
 #include "vxconfigd/request/request_group_move.h"
 #include "vxconfigd/txn/txn_group_move.h"
@@ -277,7 +278,8 @@ static int request_plan_healing(struct request *req, enum internal_verb verb, co
  */
 static unsigned int request_purpose(enum internal_verb verb)
 {
-	if (verb == INTERNAL_PLEXERROR || verb == INTERNAL_GONE || verb == INTERNAL_HANDOVER || verb == INTERNAL_START) {
+	if (verb == INTERNAL_PLEXERROR || verb == INTERNAL_GONE || verb == INTERNAL_SIDE || verb == INTERNAL_HANDOVER ||
+	    verb == INTERNAL_START) {
 		return PURPOSE_FEWER_MIRRORS | PURPOSE_FAILING_DISKS;
 	}
 	return verb == INTERNAL_SYNCED ? PURPOSE_FAILING_DISKS : 0;
@@ -361,6 +363,9 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		break;
 	case INTERNAL_COPIES:
 		req->configd->ops->disk_suspected(req->configd);
+		if (side_is_in_doubt(group) && !LIFE_MUTANT(T35_COPIES)) {
+			return 0;
+		}
 		rc = plan_copies(request_base(req), disk_is_writable, req->configd->disks, &plan);
 		if (rc == -VX_E_STALE && copy_repair_is_due(group)) {
 			log_notice("dg=%s a configuration copy is out of date, and is written again", group->name);
@@ -371,6 +376,9 @@ static int request_plan_own(struct request *req, const struct setback *setback)
 		break;
 	case INTERNAL_GONE:
 		rc = plan_gone(request_base(req), gone_is_trusted, &group->lost, &plan);
+		break;
+	case INTERNAL_SIDE:
+		rc = plan_leave_out(request_base(req), side_keeps, group, &plan);
 		break;
 	case INTERNAL_FAILING:
 		rc = plan_disk_failing_reason(request_base(req), rid[0], rid[1], rid[2] != 0, &plan);

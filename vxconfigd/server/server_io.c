@@ -8,6 +8,7 @@
 #include "base/errors.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/snapshot/fill_task.h"
@@ -363,10 +364,12 @@ static void io_query(struct configd *configd, const Vx__Request *request, iod_do
 }
 
 /* The last scan's: the label of each device was read. */
-static Vx__IodReport *io_paths(const struct configd *configd)
+/* The report keeps the reach tables of all members alike, whichever of them has asked. */
+static Vx__IodReport *io_paths(struct configd *configd)
 {
 	Vx__IodReport *report = PROTO_NEW(vx__iod_report, Vx__IodReport);
 
+	disk_access_report_change(configd);
 	report->paths = true;
 	for (size_t i = 0; i < disk_count(configd->disks); i++) {
 		const struct disk *disk = disk_at(configd->disks, i);

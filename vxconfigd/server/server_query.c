@@ -15,6 +15,7 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/group/shelf.h"
+#include "vxconfigd/group/side.h"
 #include "vxconfigd/plan/group/plan_group_move.h"
 #include "vxconfigd/plan/plan.h"
 
@@ -50,6 +51,7 @@ Vx__GroupInfo *server_group_info(struct group *group, bool records)
 		info->awaits_disks = !shared && group->state == GROUP_DISABLED && group->config != NULL &&
 				     (!group->outage_is_judged || clock_ms() < group->outage_until_ms);
 	}
+	side_describe(group, info);
 	proto_string_set(&info->state, state);
 	info->activation = group_activation(group);
 	info->hash = group_hash(group);

@@ -63,7 +63,7 @@ static Vx__DiskHealth *disk_health(struct configd *configd, const Vx__Dm *dm)
 
 		if (peer->nodeid != cluster->self) {
 			health_add_path(health, cview_name(cluster, peer->nodeid),
-					disk_access_of_peer(cluster, peer, dm->diskid));
+					disk_access_of_peer(configd, peer, dm->diskid));
 		}
 	}
 	return health;

@@ -155,7 +155,14 @@ static void txn_check_on_probe(void *ctx, int error, const char *diskid, const c
 			txn_check_disk_size(check, group, group->pending.propose->need_disk[i]);
 		}
 	}
-	if (error != 0) {
+	const Vx__Config *after = group != NULL ? group->pending.after : NULL;
+	const Vx__Dm *dm = after != NULL && diskid != NULL ? config_dm_disk(after, diskid) : NULL;
+
+	if (error != 0 && dm != NULL && after->dg->fss && dm->host[0] == '\0') {
+		txn_check_no(check, -VX_E_NODISK,
+			     "does not see disk %s (%s): %s; if only one node has it, run vxdisk export there", dm->name,
+			     diskid, reason);
+	} else if (error != 0) {
 		txn_check_no(check, -VX_E_NODISK, "does not see disk %s (%s): %s",
 			     txn_check_disk_name(check, diskid != NULL ? diskid : ""),
 			     diskid != NULL ? diskid : "", reason);

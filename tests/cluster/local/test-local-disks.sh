@@ -3,7 +3,7 @@
 # test: tier=ci lab=own seconds=140 cpu=30
 #
 # Three nodes without a SAN: the port, a crash and the return, a rolling standby, a cut data link, and a disk that hangs.
-# It tries V187, V188, V190, V192 and V193 on the real transport, and R30, R31, R32, R33 and T29 under Pacemaker.
+# It tries V187, V188, V190, V192 and V193 on the real transport, and R30, R31, R32, R33, T29, T35, V200 and V201 under Pacemaker.
 # The mirrors are on a and b, so c is a node without disks for the volume.
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
 LOCAL=1
@@ -19,6 +19,7 @@ is_out() {
 	! is_member "$1"
 }
 
+setting data_link 1
 lab_start 3 --pacemaker --local-disks 2 --array
 story_need cluster
 check_is "a node without exports opens no port" "" "$(listeners a)"
@@ -66,11 +67,15 @@ check "a comes back" set_standby c a off
 wait_for 120 "all nodes are members" all_members
 wait_for 90 "the volume is redundant again" volume_is_redundant
 
-check "b loses its data link" lab cut-data b
+check "b loses the only link that may carry data" lab cut-data b
 wait_for 60 "its mirror is detached" plex_is_detached "$VOLUME-02"
 wait_for 30 "c writes" writers_grow c
 check "b is still a member" is_member b
+check "the monitor passes on a" output_has verdict=ok on a vxclustadm resourcestate --read "$GROUP"
+wait_for 60 "Pacemaker learns that b is cut off" output_has 'no data link leads to node a' on a crm_mon -1
 check "the link returns" lab heal b
+wait_for 30 "the monitor would pass on b" output_has verdict=ok on b vxclustadm resourcestate --read "$GROUP"
+check "the failure is forgotten" on a crm_resource --cleanup
 wait_for 90 "the volume is redundant again" volume_is_redundant
 
 check "the disk of a hangs" lab disk-slow a a1 600000

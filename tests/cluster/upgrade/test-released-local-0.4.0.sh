@@ -6,7 +6,7 @@
 #	a, b, c with Pacemaker, and one exported disk each; the volumes ab, bc and ac have their mirrors on those hosts
 #
 # Each release serves its disks to the other (V187, V188). A host of the release asks a master of either release whether it
-# may leave (R32), its mirrors are detached (T29), and the new program brings them up to date.
+# may leave (R32), its mirrors are detached (T29), and the new program brings them up to date. The new protocol brings TLS (V199).
 # test: tier=ci lab=own seconds=46 cpu=30 needs=released-0.4.0
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
 RELEASE=0.4.0 LOCAL=1
@@ -47,7 +47,7 @@ upgrade() {
 }
 
 released_need
-lab_start 3 --pacemaker --local-disks 1 --size 192
+lab_start 3 --pacemaker --local-disks 1 --size 192 --encrypt
 story_need group
 for node in $NODES; do
 	check "node $node runs the released program" runs_build "$OLD_BUILD" "$node"
@@ -69,8 +69,12 @@ protocol_stays b
 upgrade a
 wait_for 60 "a new node becomes the master" on b vxclustadm setmaster b
 upgrade c
+check "the data are not encrypted yet" output_has '^b/1 +used +none' on a sh -c 'vxstatus || true'
 protocol_raise a
 stampers_write $NODES
+for node in $NODES; do
+	wait_for 30 "the data of $node are encrypted" output_has '^ok +hosts.connect .*with TLS' on "$node" sh -c 'vxdctl check || true'
+done
 
 wait_for 90 "all volumes are redundant again" all_are_redundant
 for node in $NODES; do

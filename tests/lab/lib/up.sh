@@ -132,7 +132,7 @@ lab_up() {
 	local names listed disks=() number
 	local -x LAB_DISKS=0 LAB_SIZE=256 LAB_SECTOR=512 LAB_POST=2 LAB_CLUSTER=vxlab LAB_NET=10.77.0 LAB_MARK
 	local -x LAB_TOKEN=${LAB_TOKEN:-} LAB_SLACK LAB_QDEVICE='' LAB_QNET=10.77.1 LAB_SPARE=''
-	local -x LAB_MEMORY='' LAB_ARRAY='' LAB_LOCAL=0 LAB_DATA_NET=10.77.2
+	local -x LAB_MEMORY='' LAB_ARRAY='' LAB_ENCRYPT='' LAB_LOCAL=0 LAB_DATA_NET=10.77.2
 
 	while [ $# -gt 0 ]; do
 		case $1 in
@@ -149,6 +149,7 @@ lab_up() {
 			LAB_DISKS=$((10#$2))
 			shift
 			;;
+		--encrypt) LAB_ENCRYPT=1 ;;
 		--local-disks)
 			[ $# -gt 1 ] || usage_error "$1 needs a number"
 			check_number "$1" "$2" 1 64

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The keys of vxclustadm resourcestate, from answers that the test makes up. */
 #include "agent/adm/adm_resource.h"
+#include "agent/adm/monitor_policy.h"
+#include "agent/adm/volume_read.h"
 
 #include <check.h>
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -242,6 +245,74 @@ START_TEST(each_host_of_the_labels_is_named_once)
 }
 END_TEST
 
+/* V201 */
+static void expect_verdict(const char *volume, int error, unsigned int round,
+			   enum monitor_result result, const char *text)
+{
+	struct monitor_reads reads = { .count = error != 0, .round = round };
+
+	snprintf(reads.failed[0].volume, sizeof(reads.failed[0].volume), "%s", volume);
+	reads.failed[0].error = error;
+
+	const struct monitor_verdict verdict = monitor_judge(&facts, &reads);
+
+	ck_assert_str_eq(monitor_result_word(verdict.result), monitor_result_word(result));
+	ck_assert_msg(strstr(verdict.text, text) != NULL, "no '%s' in: %s", text, verdict.text);
+}
+
+START_TEST(the_monitor_reads_again_before_it_fails)
+{
+	expect_verdict("", 0, 0, MONITOR_AGAIN, "");
+	expect_verdict("", 0, 2, MONITOR_OK, "");
+	expect_verdict("vol1", -EIO, MONITOR_ROUNDS_MAX - 1, MONITOR_AGAIN, "");
+	expect_verdict("vol1", -EIO, MONITOR_ROUNDS_MAX, MONITOR_FAILED,
+		       "volume vol1 of disk group data cannot be read: Input/output error");
+	expect_verdict("vol1", -ETIMEDOUT, 1, MONITOR_FAILED, "cannot be read: no answer");
+	group.state = TEXT("disabled");
+	expect_verdict("vol1", -EIO, 1, MONITOR_DISABLED, "");
+	node.reconfig = TEXT("x");
+	expect_verdict("", 0, 0, MONITOR_OK, "");
+	expect_verdict("vol1", -ETIMEDOUT, 1, MONITOR_OK, "");
+	expect_verdict("vol1", -EIO, 2, MONITOR_AGAIN, "");
+	expect_verdict("vol1", -EIO, 3, MONITOR_OK, "");
+}
+END_TEST
+
+START_TEST(the_monitor_fails_only_if_another_node_is_better_off)
+{
+	Vx__PathInfo path = VX__PATH_INFO__INIT, *path_list[] = { &path };
+	Vx__NodeReport other = VX__NODE_REPORT__INIT, *node_list[] = { &other };
+	char *hosts[] = { TEXT("b") };
+
+	facts.disks = &reply;
+	expect_verdict("vol1", -EIO, MONITOR_SCAN_ROUND, MONITOR_DEGRADED, "would not repair");
+	expect_verdict("nosuch", -ENOENT, MONITOR_SCAN_ROUND, MONITOR_DEGRADED, "in io_test");
+	disk[0].diskid = path.diskid = dm.diskid;
+	other.io = &paths;
+	reply.node = node_list;
+	reply.n_disk = reply.n_node = 1;
+	expect_verdict("vol1", -EIO, MONITOR_SCAN_ROUND, MONITOR_DEGRADED,
+		       "that no node sees (vxdisk path --nodes): vol1");
+	paths.path = path_list;
+	paths.n_path = 1;
+	expect_verdict("vol1", -EIO, MONITOR_ROUNDS_MAX, MONITOR_FAILED, "cannot be read");
+	dm.host = hosts[0];
+	group.unreachable_host = hosts;
+	group.n_unreachable_host = 1;
+	expect_verdict("vol1", -EIO, MONITOR_ROUNDS_MAX, MONITOR_DEGRADED, "no data link leads to");
+	group.cut_off = TEXT("it has lost");
+	expect_verdict("", 0, 0, MONITOR_FAILED, "disk group data: it has lost");
+	expect("cut_off=it has lost");
+}
+END_TEST
+
+START_TEST(a_missing_device_fails_the_read)
+{
+	ck_assert_int_eq(setenv("VXHA_DEVICE_DIR", "/nonexistent", 1), 0);
+	ck_assert_int_eq(volume_read("data", "vol1", 10000), -ENOENT);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("agent_resource");
@@ -251,6 +322,9 @@ int main(void)
 	tcase_add_test(all, daemons_that_do_not_answer);
 	tcase_add_test(all, states_of_a_group);
 	tcase_add_test(all, states_of_volumes);
+	tcase_add_test(all, the_monitor_reads_again_before_it_fails);
+	tcase_add_test(all, the_monitor_fails_only_if_another_node_is_better_off);
+	tcase_add_test(all, a_missing_device_fails_the_read);
 	tcase_add_test(all, a_hold_is_no_open_and_a_command_stays_on_its_line);
 	tcase_add_test(all, a_volume_is_lost_only_if_no_node_has_its_disk);
 	tcase_add_loop_test(all, a_snapshot_depends_on_its_link, 0, 2);

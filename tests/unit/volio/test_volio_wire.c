@@ -24,7 +24,7 @@ static struct wire_handshake handshake_with(uint8_t server_nonce, uint8_t client
 	const struct wire_key key = key_of("ours");
 	struct wire_handshake handshake = { 0 };
 
-	wire_greeting_encode(&handshake, server);
+	wire_greeting_encode(&handshake, server, WIRE_KNOWS_TLS);
 	ck_assert_int_eq(wire_hello_encode(&handshake, &key, client, &sent), 0);
 	ck_assert_int_eq(wire_verdict_encode(&handshake, &key, WIRE_NO_DISK), 0);
 	return handshake;

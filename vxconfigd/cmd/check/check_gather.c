@@ -33,6 +33,7 @@
 #include "vxconfigd/api/verb.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/disk/print_path.h"
+#include "vxconfigd/cmd/print/print_links.h"
 #include "vxconfigd/metadata/volume/unlogged.h"
 
 #define COMPARE_BYTES 65536
@@ -252,6 +253,28 @@ static void probe_daemon(const struct probe *probe, struct json_object *facts)
 	fact_set_text(facts, "error", "%s", rc != 0 ? vx_strerror(rc) : "");
 }
 
+/* vxiod has the key, so it makes the connections. */
+static void probe_links(const struct probe *probe, struct json_object *facts)
+{
+	Vx__IodQuery query = VX__IOD_QUERY__INIT;
+	Vx__Ipc question = VX__IPC__INIT, *answer = NULL;
+	struct ipc_call *call = NULL;
+
+	query.links = query.probes_links = true;
+	question.body_case = VX__IPC__BODY_IOD_QUERY;
+	question.iod_query = &query;
+	if (ipc_call_open(probe->argument, &call) != 0) {
+		return;
+	}
+	if (ipc_call_ask(call, &question, VX_CHECK_MS / 2, &answer) == 0) {
+		print_links_add(facts, answer->body_case == VX__IPC__BODY_IOD_REPORT
+					       ? answer->iod_report->links
+					       : NULL);
+		vx__ipc__free_unpacked(answer, NULL);
+	}
+	ipc_call_close(call);
+}
+
 /* ---- disk groups and disks ---- */
 
 static void add_multipath(const char *device, struct json_object *disk)
@@ -447,6 +470,7 @@ struct json_object *check_gather(void)
 		{ "vxclustd", probe_daemon, IPC_CLUSTD },
 		{ "vxconfigd", probe_daemon, IPC_CONFIGD },
 		{ "vxiod", probe_daemon, IPC_IOD },
+		{ "links", probe_links, IPC_IOD },
 		{ "storage", probe_storage, NULL },
 		{ "corosync", NULL, "settings" },
 		{ "pacemaker", NULL, "settings" },
@@ -467,6 +491,11 @@ struct json_object *check_gather(void)
 		    !fact_is(resource, "config", path_conf_file())) {
 			conf.argument = fact_text(resource, "config");
 		}
+	}
+	struct json_object *corosync = fact_get(facts, "corosync");
+
+	if (!fact_is(corosync, "key_file", "")) {
+		fact_set_flag(corosync, "lacks_key", access(fact_text(corosync, "key_file"), F_OK) != 0);
 	}
 	probes_run(&conf, 1, VX_CHECK_CONF_MS, facts);
 	return facts;

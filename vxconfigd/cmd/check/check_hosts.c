@@ -65,26 +65,69 @@ void check_gather_hosts(const Vx__Config *config, struct json_object *facts)
 
 /* ---- rules ---- */
 
-static void check_link(struct check *check)
+/* Without a connection to another host, only the settings can tell. */
+static void check_token_link(struct check *check, const struct json_object *links)
 {
 	const bool is_only = fact_number(check->corosync, "links") < 2;
+	const struct json_object *shared = NULL;
 
+	FACT_FOR_EACH (link, links, "data_links") {
+		shared = fact_is(link, "state", "used") && fact_flag(link, "has_token") ? link : shared;
+	}
+	if (is_only || (fact_count(links, "data_links") == 0 && fact_is(check->conf, "data_link", "0"))) {
+		check_add(check, CHECK_WARNING, "hosts.link",
+			  "The data of volumes share Corosync's %s link. They are slowed down for the "
+			  "sake of the token, and have no other link to move to.",
+			  is_only ? "only" : "first");
+		check_remedy(check, "%s",
+			     is_only ? "Give Corosync a second link, on a network of its own."
+				     : "Remove data_link from vxha.conf.");
+	} else if (shared != NULL) {
+		check_add(check, CHECK_WARNING, "hosts.link",
+			  "The data for node %s share link %s with Corosync's token, and are slowed "
+			  "down for its sake.",
+			  fact_text(shared, "node"), fact_text(shared, "link"));
+		check_remedy(check, "Repair the other link, remove data_link from vxha.conf, or set "
+				    "link_mode to passive in corosync.conf.");
+	}
+	check_else_ok(check, "hosts.link", "The data of volumes have a link of their own.");
+}
+
+static void check_connections(struct check *check, const struct json_object *links)
+{
+	bool is_encrypted = true;
+
+	FACT_FOR_EACH (link, links, "data_links") {
+		is_encrypted &= fact_is(link, "state", "down") || fact_flag(link, "encrypted");
+		if (!fact_is(link, "text", "")) {
+			check_add(check, fact_flag(link, "node_is_reached") ? CHECK_WARNING : CHECK_ERROR,
+				  "hosts.connect", "%s", fact_text(link, "text"));
+			check_remedy(check, "%s", fact_text(link, "remedy"));
+		}
+	}
+	if (fact_count(links, "data_links") > 0) {
+		check_else_ok(check, "hosts.connect",
+			      "This node reaches each host on all its data links, %s.",
+			      is_encrypted ? "with TLS" : "without encryption");
+	}
+}
+
+static void check_links(struct check *check)
+{
+	const struct json_object *links = fact_get(check->facts, "links");
+
+	check_connections(check, links);
 	if (!check_needs_corosync(check, "hosts.link")) {
 		return;
 	}
-	if (is_only || fact_is(check->conf, "data_link", "0")) {
-		check_add(check, CHECK_WARNING, "hosts.link",
-			  "The data of volumes share Corosync's %s link. A resync can delay the "
-			  "token, and a sound node is then fenced.",
-			  is_only ? "only" : "first");
-		check_remedy(check, "%s",
-			     is_only ? "Give Corosync a second link, on a network of its own. The "
-				       "data use the last one."
-				     : "Remove data_link from vxha.conf.");
+	check_token_link(check, links);
+	if (fact_flag(check->corosync, "lacks_key")) {
+		check_add(check, CHECK_WARNING, "hosts.key",
+			  "Corosync's key %s is missing. After its next boot this node can neither "
+			  "serve nor use exported disks.",
+			  fact_text(check->corosync, "key_file"));
+		check_remedy(check, "Copy that file from another node.");
 	}
-	check_else_ok(
-		check, "hosts.link",
-		"The data of volumes have a link of their own. They are not encrypted there.");
 }
 
 static void check_layout(struct check *check)
@@ -168,8 +211,9 @@ void check_hosts(struct check *check)
 {
 	const bool has_exports = fact_count(check->storage, "hosts") > 0;
 
-	if (has_exports || fact_count(check->storage, "shipping") > 0) {
-		check_link(check);
+	if (has_exports || fact_count(check->storage, "shipping") > 0 ||
+	    fact_count(fact_get(check->facts, "links"), "data_links") > 0) {
+		check_links(check);
 		check_shipping(check);
 	}
 	if (has_exports) {

@@ -6,6 +6,7 @@
 
 #include "base/errors.h"
 #include "vxconfigd/cmd/print/output.h"
+#include "vxconfigd/cmd/print/print_links.h"
 #include "vxconfigd/cmd/print/print_task.h"
 
 #define STATUS_SCHEMA 1
@@ -205,6 +206,8 @@ struct json_object *status_model(const struct status_replies *replies)
 	add_cluster(model, replies);
 	add_nodes(model, replies);
 	status_add_storage(model, replies);
+	json_list(model, "data_links");
+	print_links_add(model, replies->io != NULL ? replies->io->links : NULL);
 	add_tasks(model, replies->io);
 	status_add_snapshots(model, replies);
 	add_reconfigurations(model, replies->cluster);

@@ -183,6 +183,14 @@ static void judge_node(struct judge *judge, const struct json_object *node)
 	}
 }
 
+static void judge_link(struct judge *judge, const struct json_object *link)
+{
+	if (!fact_is(link, "text", "")) {
+		problem(judge, WARNING, "link.down", link, "%s", fact_text(link, "text"));
+		remedy(judge, "%s", fact_text(link, "remedy"));
+	}
+}
+
 static void judge_group(struct judge *judge, const struct json_object *group)
 {
 	const char *name = fact_text(group, "name");
@@ -193,6 +201,12 @@ static void judge_group(struct judge *judge, const struct json_object *group)
 			"stopped.",
 			name, fact_text(group, "moving_from"), fact_text(group, "moving_to"));
 		remedy(judge, "vxdg recover %s", name);
+	}
+	if (!fact_is(group, "cut_off", "")) {
+		problem(judge, CRITICAL, "group.cut_off", group,
+			"The I/O of this node to disk group %s waits: %s.", name,
+			fact_text(group, "cut_off"));
+		remedy(judge, "Repair the data link. Pacemaker moves the services meanwhile");
 	}
 	if (!fact_is(group, "state", "disabled")) {
 		return;
@@ -632,6 +646,7 @@ void status_add_problems(struct json_object *model)
 		void (*rule)(struct judge *judge, const struct json_object *item);
 	} rules[] = {
 		{ "nodes", judge_node },	 { "groups", judge_group },
+		{ "data_links", judge_link },
 		{ "disks", judge_disk },	 { "volumes", judge_access },
 		{ "volumes", judge_writes },	 { "volumes", judge_volume },
 		{ "volumes", judge_unreadable }, { "tasks", judge_task },

@@ -244,6 +244,20 @@ static void host_cells(struct table *table, const struct json_object *host)
 		   fact_flag(host, "can_stop") ? "yes" : "no: ", fact_text(host, "reason"));
 }
 
+static void data_link_cells(struct table *table, const struct json_object *link)
+{
+	text_cell(table, link, "name");
+	text_cell(table, link, "state");
+	table_cell(table, "%s", fact_flag(link, "encrypted") ? "TLS" : "none");
+	table_cell(table, "%s", fact_flag(link, "has_token") ? "yes" : "no");
+	text_cell(table, link, "address");
+}
+
+static bool data_link_works(const struct json_object *link)
+{
+	return !fact_is(link, "state", "down");
+}
+
 static bool host_can_stop(const struct json_object *host)
 {
 	return fact_flag(host, "can_stop");
@@ -323,6 +337,8 @@ void status_screen_print(const struct json_object *model, struct screen_style st
 		  group_cells },
 		{ "sites", "SITE STATE ALONE", always, site_is_healthy, site_cells },
 		{ "hosts", "HOST DISKS STOPPABLE", always, host_can_stop, host_cells },
+		{ "data_links", "LINK STATE ENCRYPTION TOKEN ADDRESS", always, data_link_works,
+		  data_link_cells },
 		{ "volumes", "VOLUME STATE REDUNDANCY SIZE MIRRORS LOGS", is_top_volume,
 		  volume_is_healthy, volume_cells },
 		{ "snapshots", "SNAPSHOT STATE ORIGIN FILLED TYPE CACHE", always, link_is_healthy,

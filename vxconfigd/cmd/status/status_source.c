@@ -169,7 +169,7 @@ static void ask_iod(struct status_source *source, enum status_depth depth)
 	Vx__IodQuery query = VX__IOD_QUERY__INIT;
 	Vx__Ipc question = VX__IPC__INIT;
 
-	query.tasks = true;
+	query.tasks = query.links = true;
 	query.volumes = depth != STATUS_BRIEF;
 	query.stats = depth == STATUS_COUNTERS;
 	query.stat_types = "vd";
@@ -223,6 +223,9 @@ static void digest_write(FILE *out, const struct status_replies *replies)
 	if (replies->io != NULL) {
 		digest_tasks(out, replies->io->task, replies->io->n_task);
 		digest_tasks(out, replies->io->finished, replies->io->n_finished);
+		for (size_t i = 0; replies->io->links != NULL && i < replies->io->links->n_link; i++) {
+			fprintf(out, "%d", replies->io->links->link[i]->error != 0);
+		}
 	}
 }
 

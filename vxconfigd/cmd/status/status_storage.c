@@ -140,6 +140,7 @@ static void add_group(struct json_object *list, const struct storage *storage)
 	json_add_text(group, "state",
 		      strcmp(storage->info->state, "disabled") == 0 ? "disabled" : "enabled");
 	json_add_text(group, "reason", storage->info->reason);
+	json_add_text(group, "cut_off", storage->info->cut_off);
 	if (config->dg->transit != NULL) {
 		json_add_text(group, "moving_from", config->dg->transit->source);
 		json_add_text(group, "moving_to", config->dg->transit->target);

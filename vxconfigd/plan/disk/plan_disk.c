@@ -34,7 +34,14 @@ static int disk_resolve(struct plan_work *work, size_t operand, const char *devi
 	const char *node = request->n_disk > 0 ? request->node : work->env->node;
 
 	if (meant == NULL || meant->device[0] == '\0') {
-		return plan_say(work, DISK_UNKNOWN, device, node);
+		const int error = plan_say(work, DISK_UNKNOWN, device, node);
+		const char *name = strchr(device, '_');
+
+		if (name != NULL && work->after != NULL && work->after->dg->fss) {
+			(void)plan_say(work, EXPORT_FORGOTTEN, device, name + 1, (int)(name - device), device,
+				       name + 1);
+		}
+		return error;
 	}
 	if (meant->reason[0] != '\0') {
 		return plan_say(work, DISK_UNFIT, device, meant->reason, device);
@@ -251,6 +258,19 @@ int plan_gone(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *d
 		*out_plan = plan_of_change(config, after);
 	}
 	vx__config__free_unpacked(after, NULL);
+	return changed ? 0 : -VX_E_STALE;
+}
+
+int plan_leave_out(const Vx__Config *config, bool (*is_kept)(void *ctx, const char *diskid), void *ctx,
+		   struct plan **out_plan)
+{
+	Vx__Config *after = proto_clone(config);
+	bool changed = losses_leave_out(after, is_kept, ctx, true);
+
+	if (changed) {
+		*out_plan = plan_of_change(config, after);
+	}
+	proto_free(after);
 	return changed ? 0 : -VX_E_STALE;
 }
 

@@ -69,6 +69,9 @@ int plan_detach(const Vx__Config *config, uint64_t vol_rid, uint64_t plex_rid,
 int plan_copies(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx, struct plan **out_plan);
 /* Plan that detaches what is on disks that are not seen (V58). -VX_E_STALE: nothing is, or nothing stands in for it. */
 int plan_gone(const Vx__Config *config, bool (*is_seen)(void *ctx, const char *diskid), void *ctx, struct plan **out_plan);
+/* T35: the same, but only for the plexes that take I/O. */
+int plan_leave_out(const Vx__Config *config, bool (*is_kept)(void *ctx, const char *diskid), void *ctx,
+		   struct plan **out_plan);
 /* Plan that makes a volume ACTIVE when its synchronisation ended, and the plexes whose attaches these
  * were. -VX_E_NOTFOUND; -VX_E_STALE: it is not in state SYNC (any more), and no such attach goes on.
  */

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The links that Corosync is using. The addresses come from the status of knet's links:
+ * corosync_cfg_get_node_addrs() gives all links the address family of the first, and the node list
+ * may have names.
+ */
+#include "cpg/corosync/corosync_links.h"
+
+#include <errno.h>
+#include <netdb.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <corosync/cfg.h>
+#include <corosync/cmap.h>
+
+#include "base/errors.h"
+
+#define PRIORITY_DEFAULT 1
+
+struct corosync_reader {
+	corosync_cfg_handle_t cfg;
+	cmap_handle_t cmap;
+	bool has_failed; /* during this reading */
+};
+
+int corosync_reader_create(struct corosync_reader **out_reader)
+{
+	struct corosync_reader *reader = calloc(1, sizeof(*reader));
+
+	if (reader == NULL) {
+		return -ENOMEM;
+	}
+
+	cs_error_t error = cmap_initialize(&reader->cmap);
+
+	if (error == CS_OK) {
+		error = corosync_cfg_initialize(&reader->cfg, NULL);
+		if (error != CS_OK) {
+			cmap_finalize(reader->cmap);
+		}
+	}
+	if (error != CS_OK) {
+		free(reader);
+		return error == CS_ERR_TRY_AGAIN ? -VX_E_AGAIN : -VX_E_NODAEMON;
+	}
+	*out_reader = reader;
+	return 0;
+}
+
+void corosync_reader_destroy(struct corosync_reader *reader)
+{
+	corosync_cfg_finalize(reader->cfg);
+	cmap_finalize(reader->cmap);
+	free(reader);
+}
+
+/* ---- settings ---- */
+
+static bool reader_has_got(struct corosync_reader *reader, cs_error_t error)
+{
+	reader->has_failed |=
+		error != CS_OK && error != CS_ERR_NOT_EXIST && error != CS_ERR_INVALID_PARAM;
+	return error == CS_OK;
+}
+
+static bool setting_is(struct corosync_reader *reader, const char *key, const char *wanted,
+		       bool by_default)
+{
+	char *value = NULL;
+
+	if (!reader_has_got(reader, cmap_get_string(reader->cmap, key, &value))) {
+		return by_default;
+	}
+
+	const bool is_equal = strcmp(value, wanted) == 0;
+
+	free(value);
+	return is_equal;
+}
+
+static void settings_read(struct corosync_reader *reader, struct corosync_links *links)
+{
+	const bool has_secauth = setting_is(reader, "totem.secauth", "on", false);
+
+	links->is_encrypted = !setting_is(reader, "totem.crypto_cipher", "none", !has_secauth);
+	links->uses_all = !setting_is(reader, "totem.link_mode", "passive", true);
+	for (int number = 0; number < VX_LINKS_MAX; number++) {
+		char key[CMAP_KEYNAME_MAXLEN];
+
+		snprintf(key, sizeof(key), "totem.interface.%d.knet_link_priority", number);
+		if (!reader_has_got(reader,
+				    cmap_get_uint8(reader->cmap, key, &links->priority[number]))) {
+			links->priority[number] = PRIORITY_DEFAULT;
+		}
+	}
+}
+
+/* ---- addresses ---- */
+
+static void link_set(struct corosync_link *link, const char *address, bool is_connected)
+{
+	memset(link, 0, sizeof(*link));
+	snprintf(link->address, sizeof(link->address), "%.*s", COROSYNC_ADDRESS_SIZE - 1, address);
+	link->is_connected = is_connected;
+}
+
+/* A node's status of itself has only the loopback link, so its addresses are the sources. */
+static void knet_read(struct corosync_reader *reader, struct corosync_node_links *node,
+		      struct corosync_node_links *own)
+{
+	struct corosync_cfg_node_status_v1 status = { 0 };
+	const cs_error_t error = corosync_cfg_node_status_get(reader->cfg, node->nodeid,
+							      CFG_NODE_STATUS_V1, &status);
+
+	/* Another error means that a reload has removed the node. */
+	reader->has_failed |= error == CS_ERR_TRY_AGAIN || error == CS_ERR_LIBRARY;
+	for (int number = 0; error == CS_OK && number < VX_LINKS_MAX; number++) {
+		const struct corosync_knet_link_status_v1 *link = &status.link_status[number];
+
+		if (link->enabled != 0) {
+			link_set(&node->link[number], link->dst_ipaddr, link->connected != 0);
+			link_set(&own->link[number], link->src_ipaddr, true);
+		}
+	}
+}
+
+/* The transports udp and udpu have one link. */
+static void udp_read(struct corosync_reader *reader, struct corosync_node_links *node)
+{
+	corosync_cfg_node_address_t found[VX_LINKS_MAX];
+	struct sockaddr_storage name = { 0 };
+	char address[COROSYNC_ADDRESS_SIZE];
+	int count = 0;
+	const cs_error_t error =
+		corosync_cfg_get_node_addrs(reader->cfg, node->nodeid, VX_LINKS_MAX, &count, found);
+
+	reader->has_failed |= error == CS_ERR_TRY_AGAIN || error == CS_ERR_LIBRARY;
+	if (error != CS_OK || count == 0) {
+		return;
+	}
+	memcpy(&name, found[0].address, sizeof(found[0].address));
+	if (getnameinfo((struct sockaddr *)&name, sizeof(name), address, sizeof(address), NULL, 0,
+			NI_NUMERICHOST) == 0) {
+		link_set(&node->link[0], address, true);
+	}
+}
+
+int corosync_links_read(struct corosync_reader *reader, const struct cluster_info *info,
+			struct corosync_links *out_links)
+{
+	struct corosync_node_links *own = &out_links->node[cluster_node_place(info, info->self)];
+
+	memset(out_links, 0, sizeof(*out_links));
+	reader->has_failed = false;
+	settings_read(reader, out_links);
+
+	const bool is_knet = setting_is(reader, "totem.transport", "knet", true);
+
+	for (out_links->count = 0; out_links->count < info->count; out_links->count++) {
+		struct corosync_node_links *node = &out_links->node[out_links->count];
+
+		node->nodeid = info->node[out_links->count].nodeid;
+		if (!is_knet || info->count == 1) {
+			udp_read(reader, node);
+		} else if (node != own) {
+			knet_read(reader, node, own);
+		}
+	}
+	return reader->has_failed ? -VX_E_AGAIN : 0;
+}

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What follows for this node from the data links that have failed. */
+#include "vxconfigd/group/side.h"
+
+#include <stdio.h>
+
+#include "base/model/volume.h"
+#include "base/proto.h"
+#include "vxconfigd/group/disk_access.h"
+#include "vxconfigd/metadata/record/record.h"
+
+static uint32_t set_bits(const struct reach_table *table, const struct node_set *set)
+{
+	uint32_t bits = 0;
+
+	for (size_t i = 0; i < table->count; i++) {
+		bits |= node_set_has(set, table->row[i].nodeid) ? 1u << i : 0;
+	}
+	return bits;
+}
+
+static bool disk_has_failed(const void *table, const char *diskid)
+{
+	return reach_of_disk(table, diskid) == REACH_NONE;
+}
+
+void side_view_get(struct configd *configd, struct side_view *out_view)
+{
+	const struct disk_access *access = disk_access_of(configd);
+	const struct reach_table *table = &access->table;
+	const Vx__View *view = configd->cluster.view;
+
+	*out_view = (struct side_view){
+		.facts = { .count = table->count, .has_failed = disk_has_failed, .ctx = table },
+		.side = { set_bits(table, &table->lost_hosts), set_bits(table, &table->side) },
+	};
+	for (size_t i = 0; i < table->count; i++) {
+		const struct reach_row *row = &table->row[i];
+		const bool is_self = row->nodeid == configd->cluster.self;
+
+		out_view->self = is_self ? i : out_view->self;
+		out_view->facts.member[i] = (struct side_member){
+			.name = cview_member(view, row->nodeid)->name,
+			.unreachable =
+				set_bits(table, is_self ? &access->unreachable : &row->unreachable),
+			.is_writing = row->is_writing,
+			.is_master = row->nodeid == view->master,
+		};
+	}
+}
+
+bool side_excludes(struct configd *configd, uint32_t nodeid)
+{
+	const struct node_set *side = &disk_access_of(configd)->table.side;
+
+	return side->count > 0 && !node_set_has(side, nodeid);
+}
+
+static bool view_hides_disk(const struct side_view *view, const Vx__Dm *dm)
+{
+	return dm != NULL &&
+	       side_has_disk(&view->facts, view->facts.member[view->self].unreachable, dm);
+}
+
+bool side_hides_plex(const struct group *group, const Vx__Plex *plex)
+{
+	struct side_view view;
+
+	side_view_get(group->configd, &view);
+	for_each_subdisk_of (sd, group->config, plex) {
+		if (view_hides_disk(&view, subdisk_disk(group->config, sd))) {
+			return true;
+		}
+	}
+	return false;
+}
+
+bool side_is_in_doubt(const struct group *group)
+{
+	struct side_view view;
+
+	side_view_get(group->configd, &view);
+	for_each_disk (dm, group->config) {
+		if (view_hides_disk(&view, dm)) {
+			return (view.side.members >> view.self & 1) == 0;
+		}
+	}
+	return false;
+}
+
+bool side_keeps(void *ctx, const char *diskid)
+{
+	const struct group *group = ctx;
+	const Vx__Dm *dm = config_dm_disk(group->config, diskid);
+	struct side_view view;
+
+	side_view_get(group->configd, &view);
+	return dm == NULL || view.side.members == 0 || side_keeps_disk(&view.facts, view.side, dm);
+}
+
+void side_describe(const struct group *group, Vx__GroupInfo *info)
+{
+	struct side_view view;
+	char reason[VX_REASON_MAX];
+
+	if (group->config == NULL || disk_access_of(group->configd)->unreachable.count == 0) {
+		return;
+	}
+	side_view_get(group->configd, &view);
+	for (size_t i = 0; i < view.facts.count; i++) {
+		if ((view.facts.member[view.self].unreachable >> i & 1) != 0) {
+			PROTO_ADD(info->unreachable_host, info->n_unreachable_host,
+				  proto_string(view.facts.member[i].name));
+		}
+	}
+
+	const Vx__Dm *need =
+		side_excludes(group->configd, group->configd->cluster.self)
+			? side_find_need(&view.facts, view.side, view.self, group->config)
+			: NULL;
+
+	if (need != NULL) {
+		snprintf(reason, sizeof(reason),
+			 "no data link leads to node %s, whose disk %s the other nodes go on with",
+			 need->host, need->name);
+		proto_string_set(&info->cut_off, reason);
+	}
+}

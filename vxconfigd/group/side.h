@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* T35: what follows for this node from the data links that have failed. Main thread only. */
+#ifndef VX_VXCONFIGD_GROUP_SIDE_H
+#define VX_VXCONFIGD_GROUP_SIDE_H
+
+#include "vxconfigd/group/group.h"
+#include "vxconfigd/metadata/placement/side_choice.h"
+
+/* The members are in the order of the table's rows. Valid until the loop runs again. */
+struct side_view {
+	struct side_facts facts;
+	struct side side; /* that the master has chosen */
+	size_t self;
+};
+
+/* This node's own row is what its vxiod has said last. */
+void side_view_get(struct configd *configd, struct side_view *out_view);
+/* Returns true if the master has chosen a side without that node. */
+bool side_excludes(struct configd *configd, uint32_t nodeid);
+
+/* Returns true if a part of the plex lies on a host that this node cannot reach. */
+bool side_hides_plex(const struct group *group, const Vx__Plex *plex);
+/* Returns true if this node cannot reach a host of the group, and is on no chosen side. */
+bool side_is_in_doubt(const struct group *group);
+/* For plan_leave_out(), with a group as ctx: returns true if the chosen side can use the disk. */
+bool side_keeps(void *ctx, const char *diskid);
+/* Fills in unreachable_host and cut_off. */
+void side_describe(const struct group *group, Vx__GroupInfo *info);
+
+#endif

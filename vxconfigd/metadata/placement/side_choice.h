@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* T35: which members go on when some cannot reach the exported disks of others. Pure. */
+#ifndef VX_VXCONFIGD_METADATA_SIDE_CHOICE_H
+#define VX_VXCONFIGD_METADATA_SIDE_CHOICE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/limits.h"
+#include "vxha.pb-c.h"
+
+/* Each set of nodes has a bit for each index of member. */
+struct side_facts {
+	struct side_member {
+		const char *name;
+		uint32_t unreachable;
+		bool is_writing, is_master;
+	} member[VX_NODES_MAX];
+	size_t count;
+	/* Returns true for a disk that no member can access. */
+	bool (*has_failed)(const void *ctx, const char *diskid);
+	const void *ctx;
+};
+
+struct side {
+	uint32_t lost_hosts; /* The side gives up their disks. */
+	uint32_t members;    /* They reach all other hosts. 0: there is no side. */
+};
+
+/* Returns no side if none has half of the configuration copies of any of these groups. */
+struct side side_choose(const struct side_facts *facts, const Vx__Config *const *config,
+			size_t config_count, struct side before);
+/* Returns true if the disk lies in one of these hosts. */
+bool side_has_disk(const struct side_facts *facts, uint32_t hosts, const Vx__Dm *dm);
+/* Returns true if the side can use the disk. */
+bool side_keeps_disk(const struct side_facts *facts, struct side side, const Vx__Dm *dm);
+/* Returns a disk of an unreachable host that the member lacks for a volume which the side serves.
+ */
+const Vx__Dm *side_find_need(const struct side_facts *facts, struct side side, size_t member,
+			     const Vx__Config *config);
+
+#endif

@@ -1,0 +1,272 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * While any member cannot reach a host, each member does this once a second:
+ *
+ *   ask vxiod -> the master chooses a side -> report to all
+ *
+ * When its own report comes back, the master hands its role to the side, or detaches what lies on
+ * the lost hosts. Nothing is kept on disk: the next master takes the choice from the last report.
+ */
+#include "vxconfigd/monitor/sides.h"
+
+#include <stdlib.h>
+
+#include "base/log.h"
+#include "base/mutant.h"
+#include "base/proto.h"
+#include "base/text.h"
+#include "base/timeouts.h"
+#include "vxconfigd/api/feature.h"
+#include "vxconfigd/group/disk_access.h"
+#include "vxconfigd/group/side.h"
+#include "vxconfigd/metadata/placement/copies_place.h"
+#include "vxconfigd/metadata/volume/losses.h"
+#include "vxconfigd/monitor/context.h"
+#include "vxconfigd/monitor/copies_keep.h"
+#include "vxconfigd/monitor/internal.h"
+
+static bool master_may_act(struct configd *configd)
+{
+	return cview_is_master(&configd->cluster) && cview_is_settled(&configd->cluster) &&
+	       reach_links_are_settled(&disk_access_of(configd)->table, clock_ms());
+}
+
+static bool group_has_hosts(const struct group *group)
+{
+	return !group->gone && group->config != NULL && group->config->dg->fss;
+}
+
+/* ---- the choice ---- */
+
+static struct node_set set_of_bits(const struct reach_table *table, uint32_t bits)
+{
+	struct node_set set = { .count = 0 };
+
+	for (size_t i = 0; i < table->count; i++) {
+		if ((bits >> i & 1) != 0) {
+			set.nodeid[set.count++] = table->row[i].nodeid;
+		}
+	}
+	return set;
+}
+
+static struct side side_choose_now(struct configd *configd)
+{
+	const Vx__Config **config = NULL;
+	struct side_view view;
+	size_t count = 0;
+
+	side_view_get(configd, &view);
+	if (!master_may_act(configd)) {
+		return view.side;
+	}
+	for (const struct group *group = TAILQ_FIRST(&configd->groups); group != NULL;
+	     group = TAILQ_NEXT(group, next)) {
+		if (group_has_hosts(group)) {
+			PROTO_ADD(config, count, group->config);
+		}
+	}
+
+	const struct side side = side_choose(&view.facts, config, count, view.side);
+
+	free((void *)config);
+	return side;
+}
+
+static void side_log(struct configd *configd)
+{
+	char members[VX_REASON_MAX] = "", hosts[VX_REASON_MAX] = "";
+	struct side_view view;
+
+	side_view_get(configd, &view);
+	for (size_t i = 0; i < view.facts.count; i++) {
+		if ((view.side.members >> i & 1) != 0) {
+			text_append(members, sizeof(members), " %s", view.facts.member[i].name);
+		}
+		if ((view.side.lost_hosts >> i & 1) != 0) {
+			text_append(hosts, sizeof(hosts), " %s", view.facts.member[i].name);
+		}
+	}
+	log_warning("data links have failed: these nodes go on:%s%s%s", members,
+		    hosts[0] != '\0' ? "; without the disks of:" : "", hosts);
+}
+
+/* ---- the master carries it out ---- */
+
+static void master_move(struct configd *configd)
+{
+	struct monitor_context *context = configd->monitor_context;
+	const struct node_set *side = &disk_access_of(configd)->table.side;
+
+	if (clock_ms() >= context->side_asked_ms + VX_SIGHT_AGAIN_MS && !LIFE_MUTANT(T35_MASTER)) {
+		/* A node that is leaving refuses the role, so the candidates take turns. */
+		context->side_asked_ms = clock_ms();
+		clust_ask_master(configd->clust,
+				 cview_name(&configd->cluster,
+					    side->nodeid[context->side_turn++ % side->count]));
+	}
+}
+
+static bool group_needs_detach(struct group *group)
+{
+	if (!group_has_hosts(group) || group->state != GROUP_ENABLED) {
+		return false;
+	}
+
+	Vx__Config *config = proto_clone(group->config);
+	const bool is_needed = losses_leave_out(config, side_keeps, group, true);
+
+	proto_free(config);
+	return is_needed;
+}
+
+/* With half of the copies, a new view must drop the others first (D22). */
+static void master_on_scanned(void *ctx)
+{
+	struct configd *configd = ctx;
+
+	configd->monitor_context->side_is_scanning = false;
+	if (!master_may_act(configd) || side_excludes(configd, configd->cluster.self)) {
+		return;
+	}
+	for (struct group *group = TAILQ_FIRST(&configd->groups); group != NULL;
+	     group = TAILQ_NEXT(group, next)) {
+		if (group_needs_detach(group) &&
+		    copies_place_sees_most(group->config, disk_is_writable, configd->disks)) {
+			internal_for_group(group, INTERNAL_SIDE);
+		}
+	}
+	copies_keep(configd);
+}
+
+static void master_act(struct configd *configd)
+{
+	struct monitor_context *context = configd->monitor_context;
+
+	if (side_excludes(configd, configd->cluster.self)) {
+		master_move(configd);
+		return;
+	}
+	for (struct group *group = TAILQ_FIRST(&configd->groups);
+	     group != NULL && !context->side_is_scanning; group = TAILQ_NEXT(group, next)) {
+		if (group->pending.propose == NULL && group_needs_detach(group)) {
+			context->side_is_scanning = true;
+			disk_scan(configd->disks, master_on_scanned, configd);
+		}
+	}
+}
+
+/* ---- reports ---- */
+
+static void report_send(struct configd *configd, bool is_writing)
+{
+	struct disk_access *access = disk_access_of(configd);
+	struct node_set members = { .count = 0 }, lost_hosts = { .count = 0 };
+	Vx__LinkReport report = VX__LINK_REPORT__INIT;
+	Vx__CfgMsg msg = VX__CFG_MSG__INIT;
+
+	if (cview_is_master(&configd->cluster)) {
+		const struct side side = side_choose_now(configd);
+
+		members = set_of_bits(&access->table, side.members);
+		lost_hosts = set_of_bits(&access->table, side.lost_hosts);
+	}
+	report.unreachable = access->unreachable.nodeid;
+	report.n_unreachable = access->unreachable.count;
+	report.is_writing = is_writing;
+	report.side = members.nodeid;
+	report.n_side = members.count;
+	report.lost_host = lost_hosts.nodeid;
+	report.n_lost_host = lost_hosts.count;
+	msg.body_case = VX__CFG_MSG__BODY_LINK_REPORT;
+	msg.link_report = &report;
+	(void)clust_send_config(configd->clust, &msg); /* The next round reports again. */
+}
+
+static bool sides_are_in_question(struct configd *configd)
+{
+	const struct disk_access *access = disk_access_of(configd);
+
+	return configd->cluster.member &&
+	       protocol_has(configd->cluster.view->protocol, FEATURE_SIDES) &&
+	       (access->unreachable.count > 0 || reach_has_cut(&access->table));
+}
+
+static void sides_on_timer(void *ctx)
+{
+	sides_check(ctx);
+}
+
+static void sides_on_queried(void *ctx, int error, const char *reason, const Vx__Ipc *reply)
+{
+	struct configd *configd = ctx;
+	const Vx__DataLinks *links = error == 0 && reply->body_case == VX__IPC__BODY_IOD_REPORT
+					     ? reply->iod_report->links
+					     : NULL;
+
+	(void)reason;
+	configd->monitor_context->side_is_querying = false;
+	if (links != NULL) {
+		disk_access_of(configd)->unreachable =
+			node_set_of(links->unreachable, links->n_unreachable);
+	}
+	if (!sides_are_in_question(configd)) {
+		return;
+	}
+	if (links != NULL && configd->cluster.open) {
+		report_send(configd, links->is_writing);
+	}
+	loop_timer_set(configd->loop, &configd->monitor_context->side_timer, VX_SIDE_REPORT_MS,
+		       sides_on_timer, configd);
+}
+
+void sides_check(struct configd *configd)
+{
+	Vx__IodQuery query = VX__IOD_QUERY__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	if (!configd->monitor_context->side_is_querying) {
+		configd->monitor_context->side_is_querying = true;
+		query.links = true;
+		msg.body_case = VX__IPC__BODY_IOD_QUERY;
+		msg.iod_query = &query;
+		iod_call(configd->iod, &msg, sides_on_queried, configd);
+	}
+}
+
+void sides_on_links(struct configd *configd, const Vx__DataLinks *links)
+{
+	struct disk_access *access = disk_access_of(configd);
+
+	access->unreachable = links != NULL ? node_set_of(links->unreachable, links->n_unreachable)
+					    : (struct node_set){ .count = 0 };
+	if (links != NULL && sides_are_in_question(configd)) {
+		sides_check(configd);
+	}
+}
+
+void sides_on_report(struct configd *configd, uint32_t from, const Vx__LinkReport *report)
+{
+	struct reach_table *table = &disk_access_of(configd)->table;
+	struct reach_row *row = reach_row(table, from);
+	const struct node_set unreachable = node_set_of(report->unreachable, report->n_unreachable);
+	const struct node_set before = table->side;
+
+	if (row == NULL) {
+		return;
+	}
+	if (from == configd->cluster.view->master) {
+		table->side = node_set_of(report->side, report->n_side);
+		table->lost_hosts = node_set_of(report->lost_host, report->n_lost_host);
+	}
+	reach_observe_links(table, row, &unreachable, report->is_writing, clock_ms());
+	if (table->side.count > 0 && table->side.count != before.count) {
+		side_log(configd);
+	}
+	if (from == configd->cluster.self && table->side.count > 0 && master_may_act(configd)) {
+		master_act(configd);
+	}
+	if (sides_are_in_question(configd) && !configd->monitor_context->side_timer.armed) {
+		sides_check(configd);
+	}
+}
