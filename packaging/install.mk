@@ -27,6 +27,7 @@ INSTALLED := $(TEMPLATES) \
 	$(foreach s,5 7 8,$(call entries,644,$(PREFIX)/share/man/man$(s),$(wildcard man/*.$(s)))) \
 	$(call entries,644,$(SHARE_DIR)/prometheus,$(wildcard packaging/prometheus/*)) \
 	$(call entries,644,$(COMPLETION),packaging/bash-completion/vxha) \
+	$(call entries,644,$(PREFIX)/lib/firewalld/services,packaging/firewalld/vxha.xml) \
 	$(call entry,644,packaging/sysusers.conf,$(PREFIX)/lib/sysusers.d/vxha.conf) \
 	$(call entry,644,packaging/tmpfiles.conf,$(PREFIX)/lib/tmpfiles.d/vxha.conf) \
 	$(call entries,644,$(DOC_DIR),README.md $(wildcard docs/*.md)) \

@@ -95,7 +95,7 @@ load_fast() {	# load_fast FILE [PARAMETER=VALUE...]: loads it with half of its m
 cluster_build() {
 	local examples=$TREE/crm-examples options
 
-	options="$(wc -w <<<"$NODES") --pacemaker $(story_lab_options "$(wc -w <<<"$DISKS")") --size 1024 --memory 6144"
+	options="$(wc -w <<<"$NODES") --pacemaker $(story_lab_options "$(wc -w <<<"$DISKS")") --size 1024 --memory 6144 ${LOCAL:+--encrypt}"
 	if [ "$DAYS" = 1 ]; then
 		lab_start $options
 	else
@@ -303,9 +303,13 @@ disk_loss() {
 
 path_loss() {
 	if [ -n "$LOCAL" ]; then
+		local detaches
+
+		detaches=$(detach_count)
 		check "the data cable of $victim is pulled" lab cut-data "$victim"
 		sleep 8
 		applications_work
+		check_is "no mirror is detached" "$detaches" "$(detach_count)"
 		check "... and plugged in" lab heal "$victim"
 		return
 	fi

@@ -94,10 +94,11 @@ wait_for 30 "the data go back" all_use 1
 check "a firewall closes the port on link 0" on a ip rule add pref 100 to 10.77.0.2 ipproto tcp dport 10810 prohibit
 check "the check finds that at once" says a "vxdctl check" 'reaches node b on link 0, but TCP port 10810 at 10.77.0.2 is closed'
 check "the port is opened" on a ip rule del pref 100
-check "the nodes get jumbo frames, and the switch does not" on_all ip link set eth2 mtu 9000
+# A token bucket drops what is larger than itself. With unequal MTUs on a veth pair, Corosync would hang in its discovery of the MTU.
+check "the switch drops large packets for b" on rack tc qdisc add dev xb root tbf rate 1gbit burst 1400 limit 1m
 wait_for 40 "the status names that" says a "vxstatus -q" 'Link 1 to node b .10.77.2.2 port 10810. loses large packets'
 wait_for 20 "all nodes go on writing" writers_grow $NODES
-check "the MTU is set back" on_all ip link set eth2 mtu 1500
+check "the switch is repaired" on rack tc qdisc del dev xb root
 wait_for 40 "the data go back" all_use 1
 
 check "link 1 is removed from Corosync" reload_with "sed -i 's/ring1_addr/#&/' /etc/corosync/corosync.conf"
