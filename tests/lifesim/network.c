@@ -498,7 +498,8 @@ static void segment_check(const struct socket *socket, const uint8_t *data, size
 	    is_request) {
 		world_fail("SECRET a request crosses the link in the clear");
 	}
-	if (socket->link == TOKEN_LINK && !socket->is_limited) {
+	/* A host may greet a node before it knows that node's links. */
+	if (socket->link == TOKEN_LINK && !socket->is_limited && length >= VX_BLOCK) {
 		world_fail("CABLE a connection on the token's link has no limit");
 	}
 }

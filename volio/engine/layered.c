@@ -72,6 +72,10 @@ static void layered_part_done(struct io_request *part, int error)
 	}
 	request->has_next_plex |= part->has_next_plex;
 	request->not_zeroed |= part->not_zeroed;
+	if (part->kind == IO_FLUSH && error != 0) { /* V200 */
+		request->flush_was_cut_off = part->flush_was_cut_off;
+		request->flush_has_failed |= part->flush_has_failed || !part->flush_was_cut_off;
+	}
 	io_request_put(part);
 	layered_end(request, error);
 	layered_go_on(vio);
@@ -167,6 +171,7 @@ void layered_start(struct io_request *request)
 
 	request->state = IO_BELOW;
 	request->legs = 1;
+	request->flush_was_cut_off = request->flush_has_failed = false;
 	request->cursor = flush ? 0 : request->offset;
 	request->end = flush ? vio->conf->plex[0].layout.columns : request->offset + request->length;
 	if (request->kind == IO_READ) {
