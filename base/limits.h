@@ -109,7 +109,7 @@
 #define VX_SESSIONS_MAX 4096	 /* connections that one vxiod serves, */
 #define VX_HANDSHAKES_MAX 1024	 /* ... and those that have not proved the key yet */
 #define VX_LINKS_MAX 8		 /* of Corosync */
-#define VX_TOKEN_LINK_BYTES (UINT32_C(64) << 10) /* V198: the send buffer for one disk on the token's link, of all I/O threads */
+#define VX_TOKEN_LINK_BYTES (UINT32_C(64) << 10) /* V198: the send buffer for one disk on the token's link, of all I/O threads; Linux doubles it */
 #define VX_TOKEN_LINK_LEAST_BYTES (UINT32_C(16) << 10) /* ... and the least that one connection gets */
 #define VX_DISCARD_BYTES (256 * 1024 * 1024) /* the most that one request discards */
 #define VX_DRL_MISSES_MANY 32	 /* writes that wait for a mark within a tick; then marks cover more (V122) */

@@ -195,7 +195,8 @@ static void inquiry_monitor(struct inquiry *inquiry)
 int adm_resourcestate(const struct adm_options *options, int count, char **word)
 {
 	const unsigned int default_ms = options->read != NULL ? 3 * VX_RESOURCE_MS : VX_RESOURCE_MS;
-	const unsigned int time_ms = options->timeout_s > 0 ? options->timeout_s * 1000 : default_ms;
+	const unsigned int time_ms =
+		options->timeout_s > 0 ? options->timeout_s * 1000 : default_ms;
 	struct inquiry inquiry = { .facts = { .group = count > 0 ? word[0] : NULL,
 					      .volume = count > 1 ? word[1] : NULL,
 					      .dgid = options->dgid },
@@ -206,9 +207,11 @@ int adm_resourcestate(const struct adm_options *options, int count, char **word)
 	if (count == 0 && (options->dgid != NULL || options->disks)) {
 		return adm_error(ADM_USAGE, "resourcestate: --dgid and --disks need a disk group");
 	}
-	if ((count == 0 && options->read != NULL) || (options->read == NULL && options->except != NULL)) {
-		return adm_error(ADM_USAGE,
-				 "resourcestate: --read needs a disk group, and --except needs --read");
+	if ((count == 0 && options->read != NULL) ||
+	    (options->read == NULL && options->except != NULL)) {
+		return adm_error(
+			ADM_USAGE,
+			"resourcestate: --read needs a disk group, and --except needs --read");
 	}
 	if (access(path_run_dir(), X_OK) != 0 && errno == EACCES) {
 		return adm_error(ADM_PERMISSION);

@@ -394,8 +394,7 @@ static void print_with_access(FILE *out, const char *key, const Vx__Config *conf
 
 	append(out, "%s=", key);
 	for_each_volume (vol, config) {
-		if (volume_access_of(config, vol, access) == wanted &&
-		    vol->upper_rid == 0) {
+		if (volume_access_of(config, vol, access) == wanted && vol->upper_rid == 0) {
 			append(out, "%s%s", separator, vol->name);
 			separator = " ";
 		}

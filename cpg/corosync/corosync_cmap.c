@@ -337,3 +337,79 @@ void corosync_timing_destroy(struct corosync_timing *timing)
 	cmap_finalize(timing->handle);
 	free(timing);
 }
+
+/* ---- the settings of the links ---- */
+
+int corosync_settings_open(struct corosync_settings *settings)
+{
+	cmap_handle_t handle = 0;
+	const cs_error_t error = cmap_initialize(&handle);
+
+	*settings = (struct corosync_settings){ .handle = handle };
+	return error == CS_OK ? 0 : error == CS_ERR_TRY_AGAIN ? -VX_E_AGAIN : -VX_E_NODAEMON;
+}
+
+void corosync_settings_close(struct corosync_settings *settings)
+{
+	cmap_finalize(settings->handle);
+}
+
+/* Returns true if the key has a value. It clears is_known if Corosync has not answered. */
+static bool settings_have_got(struct corosync_settings *settings, cs_error_t error)
+{
+	settings->is_known &= error == CS_OK || error == CS_ERR_NOT_EXIST || error == CS_ERR_INVALID_PARAM;
+	return error == CS_OK;
+}
+
+static bool setting_is(struct corosync_settings *settings, const char *key, const char *wanted, bool by_default)
+{
+	char *value = NULL;
+
+	if (!settings_have_got(settings, cmap_get_string(settings->handle, key, &value))) {
+		return by_default;
+	}
+
+	const bool is_equal = strcmp(value, wanted) == 0;
+
+	free(value);
+	return is_equal;
+}
+
+/* Corosync takes a priority of 0 for the default, which is 1. */
+static void settings_read_reloadable(struct corosync_settings *settings)
+{
+	const bool has_secauth = setting_is(settings, "totem.secauth", "on", false);
+
+	settings->is_encrypted = !setting_is(settings, "totem.crypto_cipher", "none", !has_secauth);
+	for (int number = 0; number < VX_LINKS_MAX; number++) {
+		char key[CMAP_KEYNAME_MAXLEN];
+		uint8_t priority = 0;
+
+		snprintf(key, sizeof(key), "totem.interface.%d.knet_link_priority", number);
+		(void)settings_have_got(settings, cmap_get_uint8(settings->handle, key, &priority));
+		settings->priority[number] = priority != 0 ? priority : 1;
+	}
+}
+
+/* The map also shows what Corosync does not use: a file that it has rejected, and a link_mode from after its start. */
+int corosync_settings_read(struct corosync_settings *settings)
+{
+	struct corosync_settings found = *settings;
+	int32_t status = CS_OK;
+
+	found.is_known = true;
+	(void)settings_have_got(&found, cmap_get_int32(found.handle, "config.reload_status", &status));
+	found.reload_has_failed = status != CS_OK;
+	if (!settings->is_known) {
+		found.is_knet = setting_is(&found, "totem.transport", "knet", true);
+		found.uses_all = !setting_is(&found, "totem.link_mode", "passive", true);
+	}
+	if (!settings->is_known || !found.reload_has_failed) {
+		settings_read_reloadable(&found);
+	}
+	if (!found.is_known) {
+		return -VX_E_AGAIN;
+	}
+	*settings = found;
+	return 0;
+}

@@ -36,6 +36,19 @@ const struct cluster_node *cluster_node_find(const struct cluster_info *info, ui
 /* Place of a node in the list, VX_NODES_MAX if it is not there. */
 uint32_t cluster_node_place(const struct cluster_info *info, uint32_t nodeid);
 
+/* The settings of the links that Corosync runs with (R37). */
+struct corosync_settings {
+	uint64_t handle;
+	bool is_known, is_knet, is_encrypted, uses_all, reload_has_failed;
+	uint8_t priority[VX_LINKS_MAX];
+};
+
+/* Returns 0, -VX_E_AGAIN or -VX_E_NODAEMON. */
+int corosync_settings_open(struct corosync_settings *settings);
+void corosync_settings_close(struct corosync_settings *settings);
+/* Returns 0, or -VX_E_AGAIN and changes nothing. */
+int corosync_settings_read(struct corosync_settings *settings);
+
 /*
  * Follows the token and consensus time-outs that Corosync runs with, and the sync_timeout of its quorum
  * device. They change with a reload of corosync.conf, also when only the number of nodes changes

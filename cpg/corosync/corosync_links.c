@@ -13,15 +13,12 @@
 #include <string.h>
 
 #include <corosync/cfg.h>
-#include <corosync/cmap.h>
 
 #include "base/errors.h"
 
-#define PRIORITY_DEFAULT 1
-
 struct corosync_reader {
 	corosync_cfg_handle_t cfg;
-	cmap_handle_t cmap;
+	struct corosync_settings settings;
 	bool has_failed; /* during this reading */
 };
 
@@ -33,17 +30,19 @@ int corosync_reader_create(struct corosync_reader **out_reader)
 		return -ENOMEM;
 	}
 
-	cs_error_t error = cmap_initialize(&reader->cmap);
+	int error = corosync_settings_open(&reader->settings);
 
-	if (error == CS_OK) {
-		error = corosync_cfg_initialize(&reader->cfg, NULL);
-		if (error != CS_OK) {
-			cmap_finalize(reader->cmap);
+	if (error == 0) {
+		const cs_error_t refusal = corosync_cfg_initialize(&reader->cfg, NULL);
+
+		if (refusal != CS_OK) {
+			corosync_settings_close(&reader->settings);
+			error = refusal == CS_ERR_TRY_AGAIN ? -VX_E_AGAIN : -VX_E_NODAEMON;
 		}
 	}
-	if (error != CS_OK) {
+	if (error != 0) {
 		free(reader);
-		return error == CS_ERR_TRY_AGAIN ? -VX_E_AGAIN : -VX_E_NODAEMON;
+		return error;
 	}
 	*out_reader = reader;
 	return 0;
@@ -52,49 +51,8 @@ int corosync_reader_create(struct corosync_reader **out_reader)
 void corosync_reader_destroy(struct corosync_reader *reader)
 {
 	corosync_cfg_finalize(reader->cfg);
-	cmap_finalize(reader->cmap);
+	corosync_settings_close(&reader->settings);
 	free(reader);
-}
-
-/* ---- settings ---- */
-
-static bool reader_has_got(struct corosync_reader *reader, cs_error_t error)
-{
-	reader->has_failed |=
-		error != CS_OK && error != CS_ERR_NOT_EXIST && error != CS_ERR_INVALID_PARAM;
-	return error == CS_OK;
-}
-
-static bool setting_is(struct corosync_reader *reader, const char *key, const char *wanted,
-		       bool by_default)
-{
-	char *value = NULL;
-
-	if (!reader_has_got(reader, cmap_get_string(reader->cmap, key, &value))) {
-		return by_default;
-	}
-
-	const bool is_equal = strcmp(value, wanted) == 0;
-
-	free(value);
-	return is_equal;
-}
-
-static void settings_read(struct corosync_reader *reader, struct corosync_links *links)
-{
-	const bool has_secauth = setting_is(reader, "totem.secauth", "on", false);
-
-	links->is_encrypted = !setting_is(reader, "totem.crypto_cipher", "none", !has_secauth);
-	links->uses_all = !setting_is(reader, "totem.link_mode", "passive", true);
-	for (int number = 0; number < VX_LINKS_MAX; number++) {
-		char key[CMAP_KEYNAME_MAXLEN];
-
-		snprintf(key, sizeof(key), "totem.interface.%d.knet_link_priority", number);
-		if (!reader_has_got(reader,
-				    cmap_get_uint8(reader->cmap, key, &links->priority[number]))) {
-			links->priority[number] = PRIORITY_DEFAULT;
-		}
-	}
 }
 
 /* ---- addresses ---- */
@@ -153,16 +111,16 @@ int corosync_links_read(struct corosync_reader *reader, const struct cluster_inf
 	struct corosync_node_links *own = &out_links->node[cluster_node_place(info, info->self)];
 
 	memset(out_links, 0, sizeof(*out_links));
-	reader->has_failed = false;
-	settings_read(reader, out_links);
-
-	const bool is_knet = setting_is(reader, "totem.transport", "knet", true);
-
+	reader->has_failed = corosync_settings_read(&reader->settings) != 0;
+	out_links->is_encrypted = reader->settings.is_encrypted;
+	out_links->uses_all = reader->settings.uses_all;
+	out_links->reload_has_failed = reader->settings.reload_has_failed;
+	memcpy(out_links->priority, reader->settings.priority, sizeof(out_links->priority));
 	for (out_links->count = 0; out_links->count < info->count; out_links->count++) {
 		struct corosync_node_links *node = &out_links->node[out_links->count];
 
 		node->nodeid = info->node[out_links->count].nodeid;
-		if (!is_knet || info->count == 1) {
+		if (!reader->settings.is_knet || info->count == 1) {
 			udp_read(reader, node);
 		} else if (node != own) {
 			knet_read(reader, node, own);

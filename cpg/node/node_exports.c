@@ -38,8 +38,8 @@ static void exports_announce(struct node *node, bool repeats)
 		return;
 	}
 	if (order.count > 0) {
-		exports.address = (char *)link_address(&node->links.known, node->info.self,
-						       order.number[0]);
+		exports.address =
+			(char *)link_address(&node->links.known, node->info.self, order.number[0]);
 	}
 	exports.n_disk = order.is_unknown ? 0 : exports.n_disk;
 	exports.port = conf_get_number(node->conf, CONF_data_port);

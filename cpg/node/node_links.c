@@ -109,7 +109,9 @@ static void poll_run(struct worker_job *job)
 	struct links_poll *poll = (struct links_poll *)job;
 
 	poll->error = corosync_links_read(poll->reader, &poll->info, &poll->links);
-	poll->key.length = poll->reads_key ? corosync_cmap_key(poll->key.bytes) : 0;
+	poll->key.length = poll->reads_key && !poll->links.reload_has_failed
+				   ? corosync_cmap_key(poll->key.bytes)
+				   : 0;
 }
 
 static bool links_are_equal(const struct corosync_links *one, const struct corosync_links *other)

@@ -2,7 +2,8 @@
 /*
  * A target of libFuzzer for all that vxiod reads from another node (make fuzz). The input goes to
  * the decoders of the handshake, to both ends of the handshake of TLS, and as a client's requests
- * through the real session and its stream, in the clear or encrypted. This file replaces the ring and the I/O thread below them.
+ * through the real session and its stream, in the clear or encrypted. This file replaces the ring
+ * and the I/O thread below them.
  */
 #include <assert.h>
 #include <errno.h>
@@ -220,7 +221,8 @@ static void fuzz_tls(const uint8_t *data, struct iovec input, unsigned int stage
 	}
 	assert(result == 0 || stage < 6);
 	if (stage == 6 && input.iov_len > 0) {
-		assert(tls_write(end[0], input.iov_base, MIN(input.iov_len, TLS_RECORD_BYTES)) == 0);
+		assert(tls_write(end[0], input.iov_base, MIN(input.iov_len, TLS_RECORD_BYTES)) ==
+		       0);
 		fuzz_session(data, tls_output(end[0]), end[1]);
 	} else if (stage == 7) {
 		fuzz_session(data, input, end[1]);

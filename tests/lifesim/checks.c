@@ -60,8 +60,7 @@ static void check_agreement(struct host *host, struct model_volume *volume)
 	const int error = application_pass(host, volume, false);
 	const Vx__Vol *vol = volume->vol;
 	const char *metrics = output_of(host, "vxstat --prometheus");
-	const char *state =
-		error == -EIO ? monitor_output(host, vol->name) : "";
+	const char *state = error == -EIO ? monitor_output(host, vol->name) : "";
 	char metric[128];
 	const int length =
 		snprintf(metric, sizeof(metric), "group=\"data\",volume=\"%s\"} ", vol->name);

@@ -118,8 +118,8 @@ static void links_switch(const struct effect *effect, bool on)
 			network_cut(effect->host, peer, link, loss, on);
 		}
 		if (effect->way != WAY_OUT) {
-			network_cut(peer, effect->host, link, effect->way == WAY_PORT ? LOSS_CALLS : loss,
-				    on);
+			network_cut(peer, effect->host, link,
+				    effect->way == WAY_PORT ? LOSS_CALLS : loss, on);
 		}
 	}
 }
@@ -208,8 +208,10 @@ static void fault_link(const struct step *step, struct host *host)
 {
 	const uint64_t peers = (step->peers ?: UINT64_MAX) & ~(UINT64_C(1) << host->index);
 
-	effect_add((struct effect){ .kind = step->kind, .host = host, .peers = peers, .way = step->way },
-		   step->for_us);
+	effect_add(
+		(struct effect){
+			.kind = step->kind, .host = host, .peers = peers, .way = step->way },
+		step->for_us);
 }
 
 /* An empty mask selects everything. */

@@ -37,7 +37,7 @@ struct socket {
 	unsigned int link;
 	uint64_t opened_us;
 	bool awaits_ack; /* A time-out runs for data that it has sent. */
-	int error; /* that a receive gets after the data */
+	int error;	 /* that a receive gets after the data */
 
 	bool listens;
 	STAILQ_HEAD(, socket) waiting; /* for an accept */
@@ -159,11 +159,14 @@ static unsigned int address_link(const char *address)
 /* Returns true if a segment of that length does not reach the socket. */
 static bool socket_misses(const struct socket *socket, size_t length)
 {
-	const unsigned int *cut = cuts[socket->link][socket->peer->host->index][socket->host->index];
-	const unsigned int *back = cuts[socket->link][socket->host->index][socket->peer->host->index];
+	const unsigned int *cut =
+		cuts[socket->link][socket->peer->host->index][socket->host->index];
+	const unsigned int *back =
+		cuts[socket->link][socket->host->index][socket->peer->host->index];
 
-	return socket->is_tcp && (cut[LOSS_ALL] > 0 || (cut[LOSS_LARGE] > 0 && length > MTU_BYTES) ||
-				  (socket->is_client ? back : cut)[LOSS_CALLS] > 0);
+	return socket->is_tcp &&
+	       (cut[LOSS_ALL] > 0 || (cut[LOSS_LARGE] > 0 && length > MTU_BYTES) ||
+		(socket->is_client ? back : cut)[LOSS_CALLS] > 0);
 }
 
 /* Without acknowledgements, the loss of either direction ends a connection. */
@@ -273,9 +276,8 @@ static void socket_on_segment(void *ctx)
 {
 	struct socket *socket = ctx;
 	struct segment *segment = STAILQ_FIRST(&socket->on_its_way);
-	const bool is_unwanted =
-		socket->is_closed || socket->error == -ETIMEDOUT ||
-		(socket->process == NULL && socket->peer->is_closed);
+	const bool is_unwanted = socket->is_closed || socket->error == -ETIMEDOUT ||
+				 (socket->process == NULL && socket->peer->is_closed);
 
 	if (socket->is_tcp && !is_unwanted &&
 	    (socket_misses(socket, segment->length) ||
@@ -492,7 +494,8 @@ static bool host_encrypts(const struct host *host)
 /* V198, V199 */
 static void segment_check(const struct socket *socket, const uint8_t *data, size_t length)
 {
-	const bool is_request = length == WIRE_REQUEST_BYTES && nbd_get(data, 4) == NBD_REQUEST_MAGIC;
+	const bool is_request =
+		length == WIRE_REQUEST_BYTES && nbd_get(data, 4) == NBD_REQUEST_MAGIC;
 
 	if (evaluates(SECRET, host_encrypts(socket->host) || host_encrypts(socket->peer->host)) &&
 	    is_request) {

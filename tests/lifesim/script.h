@@ -57,8 +57,8 @@ struct step {
 	const char *text;
 	unsigned int line;
 	uint64_t hosts, peers, disks, purpose; /* bit masks */
-	uint64_t kind;			/* FAULT_KIND_COUNT if not given */
-	uint64_t for_us;		/* FOREVER if not given */
+	uint64_t kind;			       /* FAULT_KIND_COUNT if not given */
+	uint64_t for_us;		       /* FOREVER if not given */
 	uint64_t after_us, within_us, throughout_us, lag_us;
 	uint64_t choices, times, first, blocks, offset, status, result, daemon, site, during, way;
 	const char *command, *volume, *snapshot, *name;

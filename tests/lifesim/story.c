@@ -416,9 +416,10 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	head->features = draw_head_features(options->features);
 
 	const bool is_local = (head->features & WITH_LOCAL) != 0;
-	const uint32_t allowed = is_local			       ? LOCAL_FAULTS
-				 : (head->features & WITH_IOSHIP) != 0 ? UINT32_MAX
-								       : ~(1u << FAULT_link | 1u << FAULT_cable);
+	const uint32_t allowed = is_local ? LOCAL_FAULTS
+				 : (head->features & WITH_IOSHIP) != 0
+					 ? UINT32_MAX
+					 : ~(1u << FAULT_link | 1u << FAULT_cable);
 
 	story.opens_with_moves = chance(50) && (head->features & WITH_MOVES) != 0;
 	story.kinds = draw_kinds(options->kinds & allowed);

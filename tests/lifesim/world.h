@@ -32,7 +32,7 @@ struct host {
 	bool has_left; /* The step "stop" has taken it out, and it has not joined since. */
 	unsigned int boots;
 	uint64_t booted_us;
-	unsigned int power_cuts; /* the faults that keep it off */
+	unsigned int power_cuts;    /* the faults that keep it off */
 	uint64_t encrypts_since_us; /* Its Corosync does; 0: it does not. */
 	int64_t clock_offset_ms;
 	char run_dir[PATH_MAX], state_dir[PATH_MAX];

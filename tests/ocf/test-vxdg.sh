@@ -158,7 +158,7 @@ volumes_left() {
 	esac
 	OCF_CHECK_LEVEL=10 run vxdg monitor 190 "volume vol1 is not started" || return
 	OCF_CHECK_LEVEL=10 OCF_RESKEY_io_test=vol2 run vxdg monitor 190 "volume vol1 is not started" || return
-	called "--read=vol2 --except vol1 vol2 vol3 " || return
+	grep -F -- "--read=vol2 --except vol1 vol2 vol3 " "$FAKE/calls" || return
 	stopped vol3 vol4
 	run vxdg monitor 190 "without: volume vol3 is not started" || return
 	stopped vol4
@@ -472,7 +472,7 @@ io_test() {
 	: >"$FAKE/calls"
 	run vxdg monitor 0 && not_called --read || return
 	OCF_CHECK_LEVEL=10 OCF_RESKEY_io_test="v1 v2" run vxdg monitor 1 "volume v1 of disk group data cannot be read" &&
-		called "--read=v1 v2 "
+		grep -F -- "--read=v1 v2 " "$FAKE/calls"
 }
 
 lost_disk() {

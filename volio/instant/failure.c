@@ -112,8 +112,9 @@ static void probe_on_read(struct instant_io *io, int error)
 		return;
 	}
 	/* V200: a node that is cut off from the origin cannot tell whether the others are. */
-	const bool can_judge = error != 0 ? !instant->iod->lane[0]->is_cut_off || LIFE_MUTANT(V200_SNAPSHOT)
-					  : !instant_in_outage(instant);
+	const bool can_judge =
+		error != 0 ? !instant->iod->lane[0]->is_cut_off || LIFE_MUTANT(V200_SNAPSHOT)
+			   : !instant_in_outage(instant);
 	bool gives_up = instant->session.tries + 1 >= tries && can_judge;
 
 	instant->probe = NULL;

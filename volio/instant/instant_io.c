@@ -124,7 +124,8 @@ static bool io_has_timed_out(struct instant_io *io)
 		return false;
 	}
 	io->instant->last_error_ms = io->ticks > 0 ? clock_ms() : io->instant->last_error_ms;
-	/* V62: a write that waits for space, as for the log of its only plex, ends by itself too. */
+	/* V62: a write that waits for space, as for the log of its only plex, ends by itself too.
+	 */
 	io->ticks = volume->conf->written > 1 || disk_error_find(volume->conf, -ENOSPC) != NULL
 			    ? 1
 			    : io->ticks + 1;

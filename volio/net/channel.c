@@ -42,7 +42,7 @@ struct channel {
 	channel_ended *ended;
 	void *ctx;
 	int end_error;
-	bool has_doubts;
+	bool has_doubts, was_busy;
 
 	struct stream stream;
 };
@@ -195,11 +195,12 @@ static void channel_on_end(struct stream *stream, int error)
 	struct channel *channel = STREAM_OWNER(stream, struct channel);
 	const bool abandons = channel->abandons;
 
-	channel->has_doubts = false;
+	channel->has_doubts = channel->was_busy = false;
 	for (uint32_t cookie = 0; cookie < VX_SESSION_DEPTH; cookie++) {
 		struct record *record = channel->sent[cookie];
 
 		if (record != NULL) {
+			channel->was_busy = true;
 			channel->has_doubts |= record->is_in_doubt && !abandons;
 			channel->sent[cookie] = NULL;
 			STAILQ_INSERT_HEAD(&channel->queued, record, link);
@@ -219,7 +220,7 @@ static void channel_on_end_mail(struct mail *mail)
 	const struct channel *channel =
 		(struct channel *)((char *)mail - offsetof(struct channel, end_mail));
 
-	channel->ended(channel->ctx, channel->end_error, channel->has_doubts);
+	channel->ended(channel->ctx, channel->end_error, channel->has_doubts, channel->was_busy);
 }
 
 /* ---- the calls of the main thread ---- */
@@ -307,7 +308,8 @@ static void channel_call(struct channel_call arguments, void (*run)(struct lane_
 
 void channel_connect(struct channel *channel, struct connection connection)
 {
-	channel_call((struct channel_call){ .channel = channel, .connection = connection }, channel_run_connect);
+	channel_call((struct channel_call){ .channel = channel, .connection = connection },
+		     channel_run_connect);
 }
 
 void channel_order(struct channel *channel, enum channel_order order)

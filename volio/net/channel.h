@@ -31,7 +31,7 @@ enum channel_order {
 };
 
 /* The connection has ended, and the main thread closes its socket. */
-typedef void channel_ended(void *ctx, int error, bool has_doubts);
+typedef void channel_ended(void *ctx, int error, bool has_doubts, bool was_busy);
 
 /* ---- main thread; a channel is freed only when its I/O thread has stopped ---- */
 

@@ -26,7 +26,7 @@ struct network {
 	struct wire_key key;
 	bool has_key;
 	uint64_t key_serial; /* counts its changes */
-	bool is_stopped; /* from a stop until the next view begins */
+	bool is_stopped;     /* from a stop until the next view begins */
 	struct loop_timer stop_timer, change_timer;
 	Vx__DataLinks *reported; /* NULL: nothing yet */
 	uint8_t probe_sink[WIRE_PROBE_BYTES];

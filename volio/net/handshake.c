@@ -24,8 +24,9 @@ void connection_close(struct connection *connection)
 static int connection_flush(const struct connection *connection)
 {
 	const struct iovec output = tls_output(connection->tls);
-	const int error =
-		output.iov_len > 0 ? socket_send(connection->fd, output.iov_base, output.iov_len) : 0;
+	const int error = output.iov_len > 0
+				  ? socket_send(connection->fd, output.iov_base, output.iov_len)
+				  : 0;
 
 	tls_sent(connection->tls, output.iov_len);
 	return error;
@@ -109,8 +110,8 @@ static bool handshake_read(struct handshake *handshake)
 	int error = handshake->data == NULL ? connection_negotiate(&handshake->connection) : 0;
 
 	while (error == 0 && handshake->missing > 0) {
-		const ssize_t length =
-			connection_receive(&handshake->connection, handshake->data, handshake->missing);
+		const ssize_t length = connection_receive(&handshake->connection, handshake->data,
+							  handshake->missing);
 
 		if (length < 0) {
 			error = (int)length;
@@ -159,7 +160,8 @@ void handshake_await(struct handshake *handshake, void *data, size_t length, han
 	handshake->missing = length;
 	handshake->done = done;
 	if (error == 0 && handshake->connection.tls != NULL) {
-		loop_timer_set(handshake->loop, &handshake->timer, 0, handshake_on_begin, handshake);
+		loop_timer_set(handshake->loop, &handshake->timer, 0, handshake_on_begin,
+			       handshake);
 	} else {
 		loop_timer_set(handshake->loop, &handshake->timer, error == 0 ? VX_HANDSHAKE_MS : 0,
 			       handshake_on_timeout, handshake);

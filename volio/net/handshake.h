@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Exchanges the messages of a handshake in the main thread, in the clear or inside TLS. It waits for
- * each for at most VX_HANDSHAKE_MS, so a silent peer holds up nothing but its own connection.
+ * Exchanges the messages of a handshake in the main thread, in the clear or inside TLS. It waits
+ * for each for at most VX_HANDSHAKE_MS, so a silent peer holds up nothing but its own connection.
  */
 #ifndef VX_VOLIO_NET_HANDSHAKE_H
 #define VX_VOLIO_NET_HANDSHAKE_H
@@ -34,7 +34,8 @@ struct handshake {
 /* Sends at most TLS_RECORD_BYTES, without waiting. Returns 0 or -errno. */
 int handshake_send(struct handshake *handshake, const void *data, size_t length);
 void handshake_await(struct handshake *handshake, void *data, size_t length, handshake_done *done);
-/* Begins TLS, inside which all further messages go. Returns 0, or -ENOMEM without calling done(). */
+/* Begins TLS, inside which all further messages go. Returns 0, or -ENOMEM without calling done().
+ */
 int handshake_encrypt(struct handshake *handshake, bool is_server, const struct wire_key *key,
 		      handshake_done *done);
 /* Ends the handshake, and returns its connection. */

@@ -37,7 +37,7 @@ struct link {
 	uint32_t nodeid;
 	uint64_t host_serial;
 	struct connection connection; /* that the channel has */
-	uint64_t connections; /* that the channel has had */
+	uint64_t connections;	      /* that the channel has had */
 	bool has_doubts;
 	uint64_t lost_ms;
 	uint32_t retry_ms;
@@ -136,7 +136,8 @@ static void link_connect(void *ctx)
 	const Vx__Peer *host = network_peer(link->network, link->nodeid);
 	int error = 0;
 
-	if (link->state == LINK_ABSENT || link->connection.fd >= 0 || dial_is_running(&link->dial)) {
+	if (link->state == LINK_ABSENT || link->connection.fd >= 0 ||
+	    dial_is_running(&link->dial)) {
 		return;
 	}
 	loop_timer_cancel(&link->timer);
@@ -162,11 +163,12 @@ static void link_connect(void *ctx)
 
 /* ---- events ---- */
 
-static void link_on_ended(void *ctx, int error, bool has_doubts)
+static void link_on_ended(void *ctx, int error, bool has_doubts, bool was_busy)
 {
 	struct link *link = ctx;
-	const bool was_silent =
-		error == -ETIMEDOUT || error == -EHOSTUNREACH || error == -ENETUNREACH;
+	/* V197: one lost keepalive ends an idle connection, so the next one judges the path. */
+	const bool was_silent = was_busy && (error == -ETIMEDOUT || error == -EHOSTUNREACH ||
+					     error == -ENETUNREACH);
 
 	connection_close(&link->connection);
 	if (link->state == LINK_UP) {
@@ -174,7 +176,8 @@ static void link_on_ended(void *ctx, int error, bool has_doubts)
 		link->has_doubts = has_doubts;
 		link->lost_ms = clock_ms() - (was_silent ? VX_PATH_SILENT_MS : 0);
 		if (was_silent) {
-			route_note_error(link->network, link->nodeid, link->dial.terms.address, error);
+			route_note_error(link->network, link->nodeid, link->dial.terms.address,
+					 error);
 		}
 	}
 	link->retry_ms = 0;

@@ -93,7 +93,8 @@ Vx__DataLinks *network_describe(const struct network *network)
 	for (unsigned int i = 0; i < network->env.lane_count; i++) {
 		const uint64_t written_ms = network->env.lane[i]->fss_written_us / 1000;
 
-		links->is_writing |= written_ms != 0 && clock_ms() < written_ms + VX_SIDE_WRITING_MS;
+		links->is_writing |=
+			written_ms != 0 && clock_ms() < written_ms + VX_SIDE_WRITING_MS;
 	}
 	return links;
 }

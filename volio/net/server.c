@@ -258,7 +258,8 @@ static void client_refuse(struct client *client, int error)
 {
 	if (error == -EKEYREJECTED || error == -ETIMEDOUT) {
 		server_log_refusal(client->network, client->terms.address,
-				   error == -ETIMEDOUT ? "it is silent" : "it lacks Corosync's key");
+				   error == -ETIMEDOUT ? "it is silent"
+						       : "it lacks Corosync's key");
 	} else if (error == -EPROTONOSUPPORT) {
 		server_log_refusal(client->network, client->terms.address, "it is not encrypted");
 	}
@@ -332,7 +333,8 @@ static void client_on_encrypted(void *ctx, int error)
 	if (error != 0) {
 		client_refuse(client, error);
 	} else {
-		handshake_await(&client->handshake, wire->hello, sizeof(wire->hello), client_on_hello);
+		handshake_await(&client->handshake, wire->hello, sizeof(wire->hello),
+				client_on_hello);
 	}
 }
 
@@ -371,7 +373,8 @@ static void client_greet(struct client *client, const Vx__Peer *peer, const char
 		client_free(client);
 		return;
 	}
-	handshake_await(&client->handshake, wire->hello, WIRE_START_TLS_BYTES, client_on_first_bytes);
+	handshake_await(&client->handshake, wire->hello, WIRE_START_TLS_BYTES,
+			client_on_first_bytes);
 }
 
 void server_on_cut_request(struct network *network, uint32_t from, const Vx__ChannelCut *cut)

@@ -31,7 +31,8 @@ struct session_spec {
 	void *ctx;
 };
 
-/* Returns NULL if there is no memory for the buffers. The caller keeps the connection and the disk. */
+/* Returns NULL if there is no memory for the buffers. The caller keeps the connection and the disk.
+ */
 struct session *session_start(const struct session_spec *spec);
 /* The session begins no further transfer, whatever has arrived at its socket. */
 void session_cut(struct session *session);

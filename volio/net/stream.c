@@ -193,7 +193,8 @@ static bool stream_transmit(struct stream *stream)
 	const struct msghdr *message = &stream->sending;
 
 	if (stream->tls != NULL) {
-		while (stream->error == 0 && message->msg_iovlen > 0 && tls_can_write(stream->tls)) {
+		while (stream->error == 0 && message->msg_iovlen > 0 &&
+		       tls_can_write(stream->tls)) {
 			const int error = stream_encrypt_record(stream);
 
 			if (error != 0) {
@@ -201,8 +202,9 @@ static bool stream_transmit(struct stream *stream)
 			}
 		}
 		stream->encrypted_vector = tls_output(stream->tls);
-		stream->encrypted = (struct msghdr){ .msg_iov = &stream->encrypted_vector,
-						     .msg_iovlen = stream->encrypted_vector.iov_len > 0 };
+		stream->encrypted =
+			(struct msghdr){ .msg_iov = &stream->encrypted_vector,
+					 .msg_iovlen = stream->encrypted_vector.iov_len > 0 };
 		message = &stream->encrypted;
 	}
 	if (stream->error != 0 || message->msg_iovlen == 0) {

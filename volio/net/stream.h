@@ -42,7 +42,7 @@ struct stream {
 	struct lane *lane;
 	int fd;
 	struct tls *tls; /* NULL: it is not encrypted */
-	int error; /* not 0: it is ending */
+	int error;	 /* not 0: it is ending */
 	bool is_open, is_receiving, is_sending, is_parsing;
 
 	struct ring_op receive_op;

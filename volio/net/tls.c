@@ -9,9 +9,11 @@
 
 #include <gnutls/gnutls.h>
 
+#include "base/log.h"
+
 /* With ECDHE, a key that is stolen later reveals no recorded traffic. */
 #define PRIORITIES \
-	"NORMAL:-VERS-ALL:+VERS-TLS1.3:-KX-ALL:+ECDHE-PSK:-CIPHER-ALL:+AES-128-GCM:" \
+	"NORMAL:-VERS-ALL:+VERS-TLS1.3:-KX-ALL:+ECDHE-PSK:-CIPHER-ALL:+AES-128-GCM:+AES-256-GCM:" \
 	"-GROUP-ALL:+GROUP-X25519:+GROUP-SECP256R1"
 #define IDENTITY "vxha"
 #define RECORD_ROOM (TLS_RECORD_BYTES + 256) /* with its header and tag, and a key update */
@@ -182,6 +184,9 @@ int tls_handshake(struct tls *tls)
 	} while (tls_goes_on(tls, result));
 	if (result == GNUTLS_E_AGAIN) {
 		return -EAGAIN;
+	}
+	if (result != 0) {
+		log_debug("the TLS handshake has failed: %s", gnutls_strerror(result));
 	}
 	return result == 0 ? 0 : -EKEYREJECTED;
 }

@@ -48,7 +48,8 @@
 	X(RESUME_POINTS, 25, SPACE_PROTOCOL, "a record of progress") \
 	X(SCRUB, 25, SPACE_PROTOCOL, "the date of a verification") \
 	X(SECTOR_SIZE, 24, SPACE_PROTOCOL, "a recorded sector size") \
-	X(SIDES, VX_PROTOCOL_DATA_LINKS, SPACE_PROTOCOL, "the choice of a side when data links fail") \
+	X(SIDES, VX_PROTOCOL_DATA_LINKS, SPACE_PROTOCOL, \
+	  "the choice of a side when data links fail") \
 	X(SITES, 25, SPACE_PROTOCOL, "a site") \
 	X(SNAPSHOTS, 24, PROTOCOL_LOW, NULL) \
 	X(STOPPED_REPAIRS, 25, SPACE_PROTOCOL, "this change of a stopped volume") \

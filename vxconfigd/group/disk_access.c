@@ -102,12 +102,13 @@ static void row_take_report(struct configd *configd, struct reach_row *row,
 	for (size_t i = 0; i < report->n_dgid; i++) {
 		const struct group *group = group_find(configd, report->dgid[i]);
 
-		for (size_t k = 0; group != NULL && group->config != NULL && k < group->config->n_dm;
-		     k++) {
+		for (size_t k = 0;
+		     group != NULL && group->config != NULL && k < group->config->n_dm; k++) {
 			const char *diskid = group->config->dm[k]->diskid;
 
 			reach_observe(row, diskid,
-				      !access_lists(report->missing, report->n_missing, diskid), now_ms);
+				      !access_lists(report->missing, report->n_missing, diskid),
+				      now_ms);
 		}
 	}
 	reach_forget_missing(row, now_ms);
@@ -141,7 +142,8 @@ static void row_take_paths(struct configd *configd, struct reach_row *row,
 	row->is_silent = false;
 	GROUP_FOREACH_ON_NODE(group, configd)
 	{
-		for (size_t i = 0; !group->gone && group->config != NULL && i < group->config->n_dm; i++) {
+		for (size_t i = 0; !group->gone && group->config != NULL && i < group->config->n_dm;
+		     i++) {
 			const char *diskid = group->config->dm[i]->diskid;
 
 			reach_observe(row, diskid, report_has_path(paths, diskid), asked_ms);

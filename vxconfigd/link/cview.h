@@ -19,7 +19,7 @@ struct peer {
 	bool ready; /* has the groups of this view; false during a restart (T1, T13) */
 	bool join;  /* it came back and asked for the groups (T13) */
 	uint64_t join_serial;
-	Vx__CfgState *state;	/* what it has reported in this view; NULL: nothing yet */
+	Vx__CfgState *state; /* what it has reported in this view; NULL: nothing yet */
 };
 
 struct cview {
@@ -37,9 +37,9 @@ struct cview {
 	Vx__View *view; /* the last one; NULL: none yet */
 	struct peer peer[VX_NODES_MAX];
 	size_t peer_count;
-	bool wait_view;	      /* nothing begins until the next view */
-	bool wait_fencing;    /* that view must fence the former members of a group (T17) */
-	bool held;	      /* vxclustd has asked for prestop (R9) */
+	bool wait_view;	     /* nothing begins until the next view */
+	bool wait_fencing;   /* that view must fence the former members of a group (T17) */
+	bool held;	     /* vxclustd has asked for prestop (R9) */
 	bool left;	     /* this daemon has reported that its part of the leave is done (R12) */
 	uint64_t mastership; /* counts views in which another node was master */
 	uint64_t epoch_floor;	/* the next view must have a higher epoch than this */

@@ -38,7 +38,7 @@ struct heal_pass {
 	struct subdisk_proof proof[PROOFS_MAX];
 	size_t proof_count;
 	const struct reach_table *table; /* NULL until all nodes have scanned */
-	uint64_t dead[VX_DISKS_MAX]; /* the disks to relocate from */
+	uint64_t dead[VX_DISKS_MAX];	 /* the disks to relocate from */
 	size_t dead_count;
 	bool reattach_planned;
 	struct relocate_result relocation;

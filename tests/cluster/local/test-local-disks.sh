@@ -67,7 +67,7 @@ check "a comes back" set_standby c a off
 wait_for 120 "all nodes are members" all_members
 wait_for 90 "the volume is redundant again" volume_is_redundant
 
-check "b loses the only link that may carry data" lab cut-data b
+inject_now "b loses the only link that may carry data" lab cut-data b
 wait_for 60 "its mirror is detached" plex_is_detached "$VOLUME-02"
 wait_for 30 "c writes" writers_grow c
 check "b is still a member" is_member b

@@ -95,7 +95,7 @@ check "a firewall closes the port on link 0" on a ip rule add pref 100 to 10.77.
 check "the check finds that at once" says a "vxdctl check" 'reaches node b on link 0, but TCP port 10810 at 10.77.0.2 is closed'
 check "the port is opened" on a ip rule del pref 100
 # A token bucket drops what is larger than itself. With unequal MTUs on a veth pair, Corosync would hang in its discovery of the MTU.
-check "the switch drops large packets for b" on rack tc qdisc add dev xb root tbf rate 1gbit burst 1400 limit 1m
+inject_now "the switch drops large packets for b" on rack tc qdisc add dev xb root tbf rate 1gbit burst 1400 limit 1m
 wait_for 40 "the status names that" says a "vxstatus -q" 'Link 1 to node b .10.77.2.2 port 10810. loses large packets'
 wait_for 20 "all nodes go on writing" writers_grow $NODES
 check "the switch is repaired" on rack tc qdisc del dev xb root
@@ -106,6 +106,14 @@ wait_for 20 "the data follow" all_use 0
 wait_for 20 "... and nothing listens there" not output_has 10.77.2 on a ss -Hltn 'sport = 10810'
 check "it is added again" reload_with "sed -i 's/#ring1_addr/ring1_addr/' /etc/corosync/corosync.conf"
 wait_for 30 "the data follow" all_use 1
+
+check "link 0 gets the priority 0, which Corosync takes for the default" reload_with \
+	"sed -i '/^totem/a interface {\nlinknumber: 0\nknet_link_priority: 0\n}' /etc/corosync/corosync.conf"
+check "Corosync rejects a file without a cipher" not reload_with \
+	"cp /etc/corosync/corosync.conf /tmp; sed -i '/crypto_cipher/d; /^totem/a token: 1' /etc/corosync/corosync.conf; sed -i '/token: [0-9][0-9]/d' /etc/corosync/corosync.conf"
+check "a new view makes new connections" on a sh -ec 'sleep 3; vxclustadm setmaster b; vxclustadm setmaster a; vxdctl check >/dev/null || true'
+check "the token is still on link 0, and the data are encrypted" link_is a b/1 '.state == "used" and .encrypted and (.has_token | not)'
+check "the file is corrected" reload_with "cp /tmp/corosync.conf /etc/corosync"
 
 ports_of_c >"$WORK/ports"
 head -c 256 /dev/urandom >"$WORK/authkey"

@@ -495,7 +495,8 @@ struct json_object *check_gather(void)
 	struct json_object *corosync = fact_get(facts, "corosync");
 
 	if (!fact_is(corosync, "key_file", "")) {
-		fact_set_flag(corosync, "lacks_key", access(fact_text(corosync, "key_file"), F_OK) != 0);
+		fact_set_flag(corosync, "lacks_key",
+			      access(fact_text(corosync, "key_file"), F_OK) != 0);
 	}
 	probes_run(&conf, 1, VX_CHECK_CONF_MS, facts);
 	return facts;

@@ -72,23 +72,28 @@ static void check_token_link(struct check *check, const struct json_object *link
 	const struct json_object *shared = NULL;
 
 	FACT_FOR_EACH (link, links, "data_links") {
-		shared = fact_is(link, "state", "used") && fact_flag(link, "has_token") ? link : shared;
+		shared = fact_is(link, "state", "used") && fact_flag(link, "has_token") ? link
+											: shared;
 	}
-	if (is_only || (fact_count(links, "data_links") == 0 && fact_is(check->conf, "data_link", "0"))) {
+	if (is_only ||
+	    (fact_count(links, "data_links") == 0 && fact_is(check->conf, "data_link", "0"))) {
 		check_add(check, CHECK_WARNING, "hosts.link",
-			  "The data of volumes share Corosync's %s link. They are slowed down for the "
+			  "The data of volumes share Corosync's %s link. They are slowed down for "
+			  "the "
 			  "sake of the token, and have no other link to move to.",
 			  is_only ? "only" : "first");
 		check_remedy(check, "%s",
 			     is_only ? "Give Corosync a second link, on a network of its own."
 				     : "Remove data_link from vxha.conf.");
 	} else if (shared != NULL) {
-		check_add(check, CHECK_WARNING, "hosts.link",
-			  "The data for node %s share link %s with Corosync's token, and are slowed "
-			  "down for its sake.",
-			  fact_text(shared, "node"), fact_text(shared, "link"));
-		check_remedy(check, "Repair the other link, remove data_link from vxha.conf, or set "
-				    "link_mode to passive in corosync.conf.");
+		check_add(
+			check, CHECK_WARNING, "hosts.link",
+			"The data for node %s share link %s with Corosync's token, and are slowed "
+			"down for its sake.",
+			fact_text(shared, "node"), fact_text(shared, "link"));
+		check_remedy(check,
+			     "Repair the other link, remove data_link from vxha.conf, or set "
+			     "link_mode to passive in corosync.conf and restart Corosync.");
 	}
 	check_else_ok(check, "hosts.link", "The data of volumes have a link of their own.");
 }
@@ -100,7 +105,8 @@ static void check_connections(struct check *check, const struct json_object *lin
 	FACT_FOR_EACH (link, links, "data_links") {
 		is_encrypted &= fact_is(link, "state", "down") || fact_flag(link, "encrypted");
 		if (!fact_is(link, "text", "")) {
-			check_add(check, fact_flag(link, "node_is_reached") ? CHECK_WARNING : CHECK_ERROR,
+			check_add(check,
+				  fact_flag(link, "node_is_reached") ? CHECK_WARNING : CHECK_ERROR,
 				  "hosts.connect", "%s", fact_text(link, "text"));
 			check_remedy(check, "%s", fact_text(link, "remedy"));
 		}

@@ -645,14 +645,13 @@ void status_add_problems(struct json_object *model)
 		const char *list;
 		void (*rule)(struct judge *judge, const struct json_object *item);
 	} rules[] = {
-		{ "nodes", judge_node },	 { "groups", judge_group },
-		{ "data_links", judge_link },
-		{ "disks", judge_disk },	 { "volumes", judge_access },
-		{ "volumes", judge_writes },	 { "volumes", judge_volume },
-		{ "volumes", judge_unreadable }, { "tasks", judge_task },
-		{ "snapshots", judge_snapshot }, { "restores", judge_restore },
-		{ "caches", judge_cache },	 { "sites", judge_site },
-		{ "volumes", judge_placement },
+		{ "nodes", judge_node },       { "groups", judge_group },
+		{ "data_links", judge_link },  { "disks", judge_disk },
+		{ "volumes", judge_access },   { "volumes", judge_writes },
+		{ "volumes", judge_volume },   { "volumes", judge_unreadable },
+		{ "tasks", judge_task },       { "snapshots", judge_snapshot },
+		{ "restores", judge_restore }, { "caches", judge_cache },
+		{ "sites", judge_site },       { "volumes", judge_placement },
 	};
 	struct judge judge = {
 		.model = model,

@@ -223,7 +223,8 @@ static void digest_write(FILE *out, const struct status_replies *replies)
 	if (replies->io != NULL) {
 		digest_tasks(out, replies->io->task, replies->io->n_task);
 		digest_tasks(out, replies->io->finished, replies->io->n_finished);
-		for (size_t i = 0; replies->io->links != NULL && i < replies->io->links->n_link; i++) {
+		for (size_t i = 0; replies->io->links != NULL && i < replies->io->links->n_link;
+		     i++) {
 			fprintf(out, "%d", replies->io->links->link[i]->error != 0);
 		}
 	}

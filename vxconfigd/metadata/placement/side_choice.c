@@ -157,7 +157,7 @@ const Vx__Dm *side_find_need(const struct side_facts *facts, struct side side, s
 		const Vx__Plex *plex = subdisk_plex(config, config->sd[i]);
 		const Vx__Vol *vol = plex != NULL ? plex_volume(config, plex) : NULL;
 
-		if (dm != NULL && vol != NULL && plex->kstate == VX__KSTATE__KS_ENABLED &&
+		if (dm != NULL && vol != NULL && plex_is_enabled(plex) &&
 		    side_has_disk(facts, lacking, dm)) {
 			const size_t top =
 				record_index(config, RECORD_VOL, vol->upper_rid ?: vol->rid);
