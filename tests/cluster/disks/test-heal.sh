@@ -27,9 +27,9 @@ has_proof() {	# has_proof PLEX
 	output_has 'flags:.* heartbeat' on b vxprint -g "$GROUP" -l "$1"
 }
 
-last_copy_is() {	# last_copy_is JQ: of the regions that the last resync copied
+last_copy_is() {	# last_copy_is JQ: of the regions that the last resync copied; a repeated report says 0
 	local regions
-	regions=$(on "$master" sed -n 's/.* synchronised: \([0-9]*\) of \([0-9]*\) regions.*/{"copied":\1,"all":\2}/p' \
+	regions=$(on "$master" sed -n 's/.* synchronised: \([1-9][0-9]*\) of \([0-9]*\) regions.*/{"copied":\1,"all":\2}/p' \
 		/var/log/vxha/vxconfigd.log | tail -n 1)
 	echo "$regions"
 	json_is "$1" <<<"$regions"

@@ -3,11 +3,11 @@
 #ifndef VX_CMD_IMAGE_BACKUP_RUN_H
 #define VX_CMD_IMAGE_BACKUP_RUN_H
 
+#include "base/model/backup_tags.h"
 #include "vxconfigd/cmd/image/image.h"
 #include "vxconfigd/cmd/image/repository.h"
 
 #define BACKUP_TOOL "vxbackup"
-#define BACKUP_SNAPSHOT_PREFIX "vxb-"
 
 struct backup_run {
 	const struct tool_io *io;

@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 
+#include "base/model/backup_tags.h"
 #include "vxha.pb-c.h"
 
 #define TAG_ENCLOSURE "enclosure" /* the configuration copies are spread over its values */
@@ -22,9 +23,6 @@ void disk_tag_remove(Vx__Dm *dm, const char *name);
 bool disk_tag_value_is_valid(const char *value);
 /* Returns true if the tags are valid, few enough, and in the order of their names. */
 bool disk_tags_are_valid(const Vx__Dm *dm);
-
-/* vxbackup sets this tag of a volume to the time of its last backup, in seconds since 1970. */
-#define VOLUME_TAG_BACKUP "vxbackup"
 
 /* The same for the tags of a volume. */
 const char *volume_tag_value(const Vx__Vol *vol, const char *name);

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What vxbackup records in the configuration. Tags need no new format, and all releases keep them.
+ */
+#ifndef VX_BASE_MODEL_BACKUP_TAGS_H
+#define VX_BASE_MODEL_BACKUP_TAGS_H
+
+#include <stdbool.h>
+
+#include "vxha.pb-c.h"
+
+/* Each of these tags of a volume begins with VOLUME_TAG_BACKUP. */
+#define VOLUME_TAG_BACKUP "vxbackup"		  /* the time of its last good backup, since 1970 */
+#define VOLUME_TAG_FAILED "vxbackup_failed"	  /* the time of a later one that has failed */
+#define VOLUME_TAG_RESTORING "vxbackup_restoring" /* V203: the number of the backup */
+#define VOLUME_TAG_JOB "vxbackup_"		  /* V202: and a directory's id; its checkpoint */
+
+#define BACKUP_SNAPSHOT_PREFIX "vxb-"
+
+/* V203: vxbackup has begun to write an image into the volume, and has not finished. */
+bool volume_awaits_image(const Vx__Vol *vol);
+bool volume_is_backup_snapshot(const Vx__Vol *vol);
+
+#endif
