@@ -323,6 +323,10 @@
 	X(V200_FLUSH, "so does a flush that has not reached its disk") \
 	X(V200_SNAPSHOT, "a node that is cut off fails no write for the sake of a snapshot") \
 	X(V201_LOSER, "the monitor fails on a node that is cut off") \
+	X(V202_MAPS, "a checkpoint ends with its change maps") \
+	X(V202_RECORD, "a checkpoint counts only while the configuration records it") \
+	X(V202_SHRINK, "a checkpoint ends when its volume shrinks") \
+	X(V203_OPEN, "nobody opens a volume whose restore is unfinished") \
 	X(V201_WINNER, "it does not fail on the winning side for a volume that has stayed on the other") \
 	X(V191_DURABLE, "a write is durable if all plexes are on other hosts") \
 	X(V191_REMOVAL, "a volume on local disks is flushed before it gives up a mirror") \

@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "agent/adm/volume_access.h"
+#include "base/model/backup_tags.h"
 #include "base/format/cow_size.h"
 #include "base/errors.h"
 #include "base/model/volume.h"
@@ -156,7 +157,7 @@ static void print_opens(FILE *out, const struct resource_facts *facts)
 	for (size_t i = 0; facts->io != NULL && i < facts->io->n_open; i++) {
 		const Vx__OpenBy *open = facts->io->open[i];
 
-		if (facts->group != NULL && strcmp(open->group, facts->group) != 0) {
+		if (open->yields || (facts->group != NULL && strcmp(open->group, facts->group) != 0)) {
 			continue;
 		}
 		if (strcmp(open->how, "hold") == 0) {
@@ -304,14 +305,14 @@ static void print_stopped(FILE *out, const Vx__GroupInfo *group)
 	PRINT_LINE(out, "idle=%s", yes_no(startable && !started));
 }
 
-/* V79: no node can read a volume whose link is invalid. */
+/* V79: no node can read a volume whose link is invalid, or whose restore is unfinished. */
 static void print_invalid(FILE *out, const Vx__Config *config)
 {
 	const char *separator = "";
 
 	append(out, "invalid_volumes=");
 	for_each_volume (vol, config) {
-		if (vol->link != NULL && !link_is_valid(config, vol->link)) {
+		if ((vol->link != NULL && !link_is_valid(config, vol->link)) || volume_awaits_image(vol)) {
 			append(out, "%s%s", separator, vol->name);
 			separator = " ";
 		}

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/lifesim/backups.h"
 #include "tests/lifesim/model.h"
 #include "volio/engine/vio.h"
 #include "volio/front/fronts.h"
@@ -269,6 +270,9 @@ static void transfer_on_open(struct opening *opening, int error, const char *rea
 		transfer_end(transfer, -ENODEV);
 		return;
 	}
+	if (!transfer->io.is_of_backup) {
+		backups_on_open(volume->conf->rid);
+	}
 	transfer->device->in_flight++;
 	transfer->call = (struct lane_call){ .lane = volume->vio->lane,
 					     .vio = volume->vio,
@@ -297,6 +301,7 @@ int front_transfer(const struct front_io *io)
 			     .how = "sim",
 			     .write = io->kind != IO_READ,
 			     .look = io->is_probe,
+			     .serves_backups = io->is_of_backup,
 			     .done = transfer_on_open },
 		.io = *io,
 		.device = io->name != NULL ? device_find_named(world.running->host, io->name)

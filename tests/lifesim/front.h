@@ -10,7 +10,7 @@ struct front_io {
 	uint64_t vol_rid;
 	const char *name; /* in place of vol_rid, which two groups may both have; or NULL */
 	enum io_kind kind;
-	bool is_durable, is_probe;
+	bool is_durable, is_probe, is_of_backup;
 	uint64_t offset, length; /* bytes; at most VX_IO_BYTES */
 	void *data;
 };

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/model/backup_tags.h"
 #include "base/format/cow_size.h"
 #include "base/limits.h"
 #include "base/proto.h"
@@ -226,7 +227,7 @@ static void volume_vanish(struct model_volume *volume)
 	volume->is_away = model.is_splitting && !model.starts_over;
 	if (evaluates(LOST, !volume->is_away && !model.starts_over &&
 				    model_known_blocks(volume, 0) > 0) &&
-	    !volume->may_vanish) {
+	    !volume->may_vanish && !volume_is_backup_snapshot(volume->vol)) {
 		world_fail("LOST volume %s is gone, and no command has asked for that",
 			   volume->vol->name);
 	}

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "tests/lifesim/backups.h"
 #include "tests/lifesim/san.h"
 #include "tests/lifesim/wrap.h"
 
@@ -15,6 +16,12 @@ WRAP(char *, realpath, const char *path, char *out)
 	if (strncmp(path, "/sys/", strlen("/sys/")) == 0) {
 		errno = ENOENT;
 		return NULL;
+	}
+
+	char *backups = backups_directory(path);
+
+	if (backups != NULL) {
+		return backups;
 	}
 	return out == NULL && path[0] == '/' && san_disk_at_path(path) != NULL
 		       ? strdup(path)

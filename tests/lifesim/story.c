@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/format/map_size.h"
 #include "base/text.h"
 #include "tests/lifesim/admin.h"
 #include "tests/lifesim/command.h"
@@ -31,7 +32,7 @@ static struct {
 	uint32_t kinds;
 	unsigned int fault_percent;
 	unsigned int restart_percent;
-	bool opens_with_moves;
+	bool opens_with_moves, has_backups;
 } story;
 
 static unsigned int below(uint64_t limit)
@@ -253,6 +254,37 @@ static void draw_features(const char *node)
 	}
 }
 
+/* The same volume gets most backups, so that much happens between two of them. */
+static void draw_backup(const char *node)
+{
+	const struct model_volume *volume = NULL;
+
+	for (size_t i = 0; i < model.count && (volume == NULL || chance(5)); i++) {
+		const struct model_volume *each = model.volume[i];
+
+		if (each->present && each->vol->upper_rid == 0 && each->vol->store == NULL &&
+		    each->vol->link == NULL && (volume_has_maps(each->records, each->vol) || chance(10))) {
+			volume = each;
+		}
+	}
+	if (volume == NULL) {
+		return;
+	}
+
+	char name[VX_NAME_MAX + 1];
+
+	snprintf(name, sizeof(name), "%s", volume->vol->name);
+	if (faults.pending == 0 && faults_are_calm() && chance(15)) {
+		play("try %s purpose=replaces volume=%s: vxbackup -g data -f restore /backups/%s", node,
+		     name, name);
+		draw_fills(node);
+	} else {
+		maybe_fault(story.fault_percent, 100 * MS);
+		play("try %s: vxbackup -g data -f make /backups/%s %s cachesize=512k increments=20", node, name,
+		     name);
+	}
+}
+
 static void draw_step(const char *node)
 {
 	const struct model_volume *volume = model_any(FOR_COMMANDS);
@@ -279,6 +311,9 @@ static void draw_step(const char *node)
 		play("check-copies");
 	}
 	draw_features(node);
+	if (story.has_backups && chance(20)) {
+		draw_backup(node_any());
+	}
 }
 
 /* Each turn begins with a query, so the records are fresh enough for one more command. */
@@ -421,6 +456,7 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 					 ? UINT32_MAX
 					 : ~(1u << FAULT_link | 1u << FAULT_cable);
 
+	story.has_backups = seed % 4 == 1;
 	story.opens_with_moves = chance(50) && (head->features & WITH_MOVES) != 0;
 	story.kinds = draw_kinds(options->kinds & allowed);
 	story.restart_percent = is_local || chance(30) ? 3 + below(10) : 0;

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/model/backup_tags.h"
 #include "base/bits.h"
 #include "base/format/cow_size.h"
 #include "base/format/drl_size.h"
@@ -577,6 +578,8 @@ int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_
 	conf->withheld = vol->zeroing != 0;
 	conf->zeroing = vol->layered ? 0 : vol->zeroing;
 	conf->has_block_device = vol->block;
+	conf->awaits_image = volume_awaits_image(vol);
+	conf->is_of_backup = conf->awaits_image || volume_is_backup_snapshot(vol);
 	conf->is_snapshot = vol->snapshot_of != 0;
 	conf->snapshot = (struct volconf_snapshot){ vol->snapshot_of, vol->origin_since, vol->snapshot_since,
 						    (vol->common_len ?: vol->len) * VX_SECTOR };

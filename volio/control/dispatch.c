@@ -153,6 +153,7 @@ struct control_diff {
 	struct iod *iod;
 	uint64_t asker, cookie;
 	uint32_t count;
+	uint64_t since;
 };
 
 static void control_on_diff(void *ctx, int error, const uint64_t *bits)
@@ -161,6 +162,7 @@ static void control_on_diff(void *ctx, int error, const uint64_t *bits)
 	Vx__IodDiff diff = VX__IOD_DIFF__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 
+	diff.since = ask->since;
 	diff.bits.data = error == 0 ? bits_bytes(bits, ask->count) : NULL;
 	diff.bits.len = diff.bits.data != NULL ? (ask->count + 7) / 8 : 0;
 	msg.cookie = ask->cookie;
@@ -178,14 +180,15 @@ static void control_diff(struct iod *iod, uint64_t asker, const Vx__Ipc *request
 	const struct iod_group *group = iod_group(iod, diff->dgid);
 	struct control_diff *ask = record_alloc(1, sizeof(*ask));
 
-	*ask = (struct control_diff){ iod, asker, request->cookie, diff->count };
+	*ask = (struct control_diff){ iod, asker, request->cookie, diff->count, diff->since };
 	if (group == NULL || diff->count == 0 || diff->count > VX_EXTENT_REGIONS_MAX) {
 		control_on_diff(ask, group == NULL ? -ENOENT : -EINVAL, NULL);
 		return;
 	}
 	extents_query(group, &(struct extent_query){ diff->vol_rid, diff->base_rid, diff->first,
 						     diff->count, control_on_diff, ask,
-						     diff->for_restore });
+						     diff->for_restore,
+						     { diff->maps, diff->since, diff->len * VX_SECTOR } });
 }
 
 /* A volume that was removed has no writes to fail. */

@@ -469,6 +469,8 @@ static void load_apply(struct gather *gather)
 			entry->volume->conf->pace = entry->conf->pace;
 			entry->volume->conf->exclusive = entry->conf->exclusive;
 			entry->volume->conf->has_block_device = entry->conf->has_block_device;
+			entry->volume->conf->awaits_image = entry->conf->awaits_image;
+			entry->volume->conf->is_of_backup = entry->conf->is_of_backup;
 			entry->volume->conf->is_snapshot = entry->conf->is_snapshot;
 			entry->volume->conf->permissions = entry->conf->permissions;
 			entry->volume->conf->link = entry->conf->link;

@@ -351,6 +351,7 @@ static void report_opens(Vx__IodReport *report, const struct iod *iod, const cha
 		by->pid = (uint32_t)entry->pid;
 		by->since_s = (clock_ms() - entry->since_ms) / 1000;
 		by->write = opens_writes(&iod->opens, entry);
+		by->yields = entry->yields;
 	}
 }
 

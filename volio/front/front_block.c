@@ -45,7 +45,7 @@ static void block_where(void *front, const struct volume *volume, char *out, siz
 
 static bool block_wanted(const struct volume *volume)
 {
-	return volume->conf->has_block_device || volume->group->iod->dsk_is_block;
+	return (volume->conf->has_block_device || volume->group->iod->dsk_is_block) && !volume->conf->awaits_image;
 }
 
 dev_t front_block_device(const struct volume *volume, char *out_anchor)

@@ -254,6 +254,7 @@ static int nbd_open(void *ctx, const char *name, const char **out_reason)
 		client->opening = (struct opening){ .pid = client->pid,
 						    .how = front_nbd.name,
 						    .write = !volume->vio->read_only,
+						    .serves_backups = true,
 						    .done = nbd_opened };
 		volume_open(volume, &client->opening);
 	}
@@ -314,6 +315,7 @@ static int nbd_client_hand_over(struct nbd_client *client)
 		.structured = client->talk.structured,
 		.has_status = client->talk.contexts > 0,
 		.read_only = client->volume->vio->read_only,
+		.write_only = client->volume->conf->awaits_image,
 		.early = client->talk.in,
 		.early_length = client->talk.in_length,
 		.closed = nbd_client_closed,

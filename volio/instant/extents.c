@@ -59,7 +59,9 @@ static void maps_on_done(void *ctx, int error, const uint64_t *changed, const ui
 	struct extent_job *job = ctx;
 
 	if (error == 0) {
-		bits_or(job->bits, job->query.base != 0 ? changed : written, job->query.count);
+		const bool compares = job->query.base != 0 || job->query.checkpoint.since != 0;
+
+		bits_or(job->bits, compares ? changed : written, job->query.count);
 	} else if (error != -EAGAIN) {
 		job_set_from(job, 0);
 	}
@@ -114,6 +116,20 @@ static void maps_ask_changes(struct extent_job *job, struct volume *const snapsh
 		} else if (!snapshot[i]->conf->is_cached && !LIFE_MUTANT(V140_OWN)) {
 			maps_ask(job, snapshot[i], snapshot[i]->conf->snapshot.own_since);
 		}
+	}
+}
+
+/* V202: the writes after the snapshot count too, and so do all if the maps are other ones. */
+static void maps_ask_since(struct extent_job *job, const struct volume *snapshot)
+{
+	const struct extent_checkpoint *checkpoint = &job->query.checkpoint;
+	struct volume *origin = job_volume(job, snapshot->conf->snapshot.origin);
+	const bool has_maps = origin != NULL &&
+			      (origin->conf->maps.id == checkpoint->maps || LIFE_MUTANT(V202_MAPS));
+
+	maps_ask(job, has_maps ? origin : NULL, checkpoint->since);
+	if (checkpoint->length < snapshot->conf->length) {
+		job_set_from(job, checkpoint->length);
 	}
 }
 
@@ -250,6 +266,10 @@ static void job_on_maps(struct gather *maps)
 	const struct volume *volume = job_volume(job, job->query.volume);
 	const struct volume *base = job_volume(job, job->query.base);
 
+	if (job->query.checkpoint.since != 0) {
+		job_end(job, 0);
+		return;
+	}
 	if (volume->conf->has_link || (base != NULL && base->conf->has_link)) {
 		links_add(job, &instant_find(job->iod, job->dgid)->links, volume, base);
 	}
@@ -287,7 +307,9 @@ static void job_try(void *ctx)
 
 	memset(job->bits, 0, bits_words(job->query.count) * sizeof(uint64_t));
 	gather_begin(&job->maps, job_on_maps, job);
-	if (snapshot[1] == NULL) {
+	if (job->query.checkpoint.since != 0) {
+		maps_ask_since(job, snapshot[0]);
+	} else if (snapshot[1] == NULL) {
 		maps_ask_data(job,
 			      conf->has_link ? job_volume(job, conf->link.source) : snapshot[0]);
 	} else if (!links_are_exact(snapshot[0], snapshot[1])) {

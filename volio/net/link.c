@@ -175,7 +175,8 @@ static void link_on_ended(void *ctx, int error, bool has_doubts, bool was_busy)
 		link->state = LINK_CONNECTING;
 		link->has_doubts = has_doubts;
 		link->lost_ms = clock_ms() - (was_silent ? VX_PATH_SILENT_MS : 0);
-		if (was_silent) {
+		/* The host may be the one that has got no answer, so a probe looks at the path. */
+		if (was_silent || (was_busy && (error == -ECONNRESET || error == -EPIPE))) {
 			route_note_error(link->network, link->nodeid, link->dial.terms.address,
 					 error);
 		}

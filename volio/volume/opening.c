@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/log.h"
+#include "base/mutant.h"
 #include "volio/link/cluster.h"
 #include "volio/os/killed.h"
 #include "volio/volume/volume.h"
@@ -21,6 +22,9 @@ static int opening_check(const struct opening *opening)
 
 	if (volume->leaving || volume->group->iod->stopping) {
 		return -ENODEV;
+	}
+	if (volume->conf->awaits_image && !opening->serves_backups && !LIFE_MUTANT(V203_OPEN)) {
+		return -ENODATA;
 	}
 	if (opening->write && volume->vio->read_only) {
 		return -EROFS;
@@ -50,6 +54,9 @@ static void opening_end(struct opening *opening, int error, const char *reason)
 	    opens_add(&volume->group->iod->opens, volume, opening->pid, opening->how,
 		      opening->write, &opening->entry) != 0) {
 		error = -EMFILE;
+	}
+	if (opening->entry != NULL) {
+		opening->entry->yields = opening->serves_backups && volume->conf->is_of_backup;
 	}
 	opening_remove(opening);
 	opening->done(opening, error, reason);

@@ -26,9 +26,10 @@ struct opening {
 	bool write;
 	bool look; /* it is not counted, and asks nobody (V46): entry stays NULL */
 	bool lease; /* it is for the lease of the block device (V68): it asks, but is not counted */
+	bool serves_backups; /* V203, V204: its front end can refuse reads, and can end the open */
 	bool of_loop; /* a loop device opens the file: it is counted, but asks nobody (V68) */
 	/*
-	 * 0: entry is counted, opens_remove() tells its end. Else -ENODEV, -EROFS, -EIO, -EMFILE, -EINTR (the process
+	 * 0: entry is counted, opens_remove() tells its end. Else -ENODEV, -ENODATA (V203), -EROFS, -EIO, -EMFILE, -EINTR (the process
 	 * is being killed), or -EBUSY: another node has it open, which reason says.
 	 */
 	void (*done)(struct opening *opening, int error, const char *reason);

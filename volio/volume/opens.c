@@ -277,7 +277,7 @@ static uint32_t opens_describe(const struct opens *opens, bool (*fn)(void *ctx, 
 	LIST_FOREACH(entry, &opens->list, link)
 	{
 		if (entry->volume == NULL || entry->command[0] == '\0' || !fn(ctx, entry->volume) ||
-		    (entry->is_hold && !with_holds) || opens_is_again(opens, entry)) {
+		    ((entry->is_hold || entry->yields) && !with_holds) || opens_is_again(opens, entry)) {
 			continue;
 		}
 

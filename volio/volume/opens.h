@@ -26,6 +26,7 @@ struct open_entry {
 	bool write;	   /* may it write? */
 	bool of_loop;	   /* a loop device has the FUSE file open */
 	uint64_t since_ms; /* monotonic */
+	bool yields;	   /* V204: it ends when the node gives the disk group up */
 	bool is_hold;	   /* of vxvol hold (control/hold.h) */
 };
 
@@ -73,7 +74,7 @@ void opens_drop_hold(struct opens *opens, const struct volume *volume);
 /* The volume goes away: its entries are of nothing. */
 void opens_forget(struct opens *opens, const struct volume *volume);
 /* "data/vol1: open by pid 1234 (fio) since 12 s" for each that fn chooses, with between between two;
- * "and 3 more" where it does not fit. Returns how many processes there are. Holds are left out. */
+ * "and 3 more" where it does not fit. Returns how many processes there are. Holds and opens that yield are left out. */
 uint32_t opens_text(const struct opens *opens, bool (*fn)(void *ctx, const struct volume *volume),
 		    void *ctx, const char *between, char *out, size_t size);
 /* The same of one volume, with its hold. */

@@ -20,13 +20,18 @@
 	X(IMAGE_NOT_EQUAL, 2108, ERROR, UNEQUAL, "%s: is not shown to equal the snapshot %s: %s (vxbackup -o full make begins " \
 	  "a new chain)") \
 	X(IMAGE_NOT_RESTORED, 2109, ERROR, INVAL, "Volume %s: is not restored: %s") \
-	X(IMAGE_HALF_RESTORED, 2110, ERROR, DISKIO, "Volume %s: is only partly restored: %s; repeat the command with -f") \
+	X(IMAGE_HALF_RESTORED, 2110, ERROR, DISKIO, "Volume %s: is only partly restored: %s; repeat the command") \
 	X(IMAGE_NOT_ACTIVE, 2111, ERROR, INVAL, "Disk group %s: is not activated on this node; use another node, or vxdg set " \
 	  "activation=") \
 	X(IMAGE_WORD, 2112, ERROR, USAGE, "-o %s: the operation %s does not take that word (vxbackup --help)") \
 	X(IMAGE_MIRRORS_UNKNOWN, 2113, WARNING, INVAL, "Volume %s: backup %lld does not record the number of mirrors%s, so " \
 	  "the new volume is not mirrored, unless its disk group mirrors by default; mirror it with: vxassist -g %s mirror %s " \
 	  "nmirror=%lld layout=log") \
+	X(IMAGE_DIFFERS, 2115, WARNING, INVAL, "Volume %s: differs from the original: %s") \
+	X(IMAGE_OTHER_VOLUME, 2116, ERROR, INVAL, "Directory %s: has backups of an earlier %s/%s, and this one was not restored " \
+	  "from them; restore it first (vxbackup -f restore), use another directory, or give -f to back it up as it is") \
+	X(IMAGE_OTHERS_STAY, 2117, WARNING, INVAL, "Directory %s: keeps the backups of an earlier disk group or volume; " \
+	  "remove them when you no longer need them: vxbackup -f prune %s") \
 	X(IMAGE_MIRRORS_FEWER, 2114, WARNING, INVAL, "Volume %s: gets only %lld of its %lld mirrors, for lack of disks or " \
 	  "space; add a disk, and then: vxassist -g %s mirror %s nmirror=%lld layout=log")
 /* clang-format on */

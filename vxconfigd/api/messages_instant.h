@@ -22,6 +22,7 @@
 	X(INSTANT_LENGTH, 1912, INVAL, "Volume %s: must be as long as volume %s (vxassist -g %s %s %s %llu)") \
 	X(INSTANT_DIFF, 1913, INVAL, "Volumes %s and %s: cannot be compared: %s") \
 	X(INSTANT_UNKNOWN, 1914, SYNTAX, "Snapshot %s: not found in disk group %s") \
+	X(VOLUME_AWAITS_IMAGE, 1930, BUSY, "Volume %s: is only partly restored from a backup; repeat that vxbackup restore") \
 	X(CACHE_TOO_SMALL, 1915, BUSY, \
 	  "Cache %s: the restore would overflow it, because snapshot %s needs up to %llu KiB more than it can hold; " \
 	  "grow it (vxcache -g %s growcacheby %s %lluk), or give -f, which may cost all its snapshots") \

@@ -10,6 +10,7 @@
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/snapshot/checkpoint.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/server/server.h"
 
@@ -18,8 +19,12 @@ static void diff_on_reply(void *ctx, int error, const char *reason, const Vx__Ip
 	struct ask *ask = ctx;
 	const Vx__Request *request = ask->request;
 	Vx__Reply *reply = ask_reply_new();
+	struct checkpoint checkpoint;
 
-	if (error == 0 && answer->body_case == VX__IPC__BODY_IOD_DIFF) {
+	/* An older vxiod would answer another question. */
+	if (error == 0 && answer->body_case == VX__IPC__BODY_IOD_DIFF &&
+	    (!checkpoint_parse(request->operand[0], &checkpoint) ||
+	     answer->iod_diff->since == checkpoint.generation)) {
 		reply->diff.len = answer->iod_diff->bits.len;
 		reply->diff.data = memcpy(record_alloc(reply->diff.len, 1),
 					  answer->iod_diff->bits.data, reply->diff.len);
@@ -54,7 +59,7 @@ static int snapshot_find(const Vx__Request *request, const Vx__Config *config, s
 	return 0;
 }
 
-/* The operands are the two snapshots, and the first region. */
+/* The operands are a snapshot or a checkpoint (V202), a snapshot, and the first region. */
 static int diff_read(const struct ask *ask, Vx__IodDiff *diff, Vx__Reply *reply)
 {
 	const Vx__Request *request = ask->request;
@@ -68,7 +73,9 @@ static int diff_read(const struct ask *ask, Vx__IodDiff *diff, Vx__Reply *reply)
 	if (group == NULL || group->config == NULL) {
 		return message_add(reply, request->tool, MSG_GROUP_UNKNOWN, request->group);
 	}
-	int error = snapshot_find(request, group->config, 0, &base, reply)
+	struct checkpoint checkpoint;
+	const bool has_checkpoint = checkpoint_parse(request->operand[0], &checkpoint);
+	int error = snapshot_find(request, group->config, has_checkpoint, &base, reply)
 			    ?: snapshot_find(request, group->config, 1, &vol, reply);
 
 	if (base == NULL || vol == NULL) {
@@ -85,7 +92,13 @@ static int diff_read(const struct ask *ask, Vx__IodDiff *diff, Vx__Reply *reply)
 
 	diff->dgid = group->dgid;
 	diff->for_restore = request_is(request, VERB_vxsnap_restorepart);
-	diff->base_rid = base->rid;
+	if (has_checkpoint) {
+		diff->maps = checkpoint.maps;
+		diff->since = checkpoint.generation;
+		diff->len = checkpoint.len;
+	} else {
+		diff->base_rid = base->rid;
+	}
 	diff->vol_rid = vol->rid;
 	diff->first = (uint32_t)MIN(strtoull(request->operand[2], NULL, 10), regions - 1);
 	diff->count = MIN(regions - diff->first, VX_EXTENT_REGIONS_MAX);

@@ -104,7 +104,7 @@ static void check_own_opens(struct question *question)
 		for (size_t k = 0; node->io != NULL && k < node->io->n_open; k++) {
 			const Vx__OpenBy *open = node->io->open[k];
 
-			if (node->nodeid == question->nodeid &&
+			if (node->nodeid == question->nodeid && !open->yields &&
 			    group_by_name(question->configd, open->group) != NULL) {
 				say(question, "%s/%s is open on this node: pid %u (%s)",
 				    open->group, open->volume, open->pid, open->command);

@@ -247,6 +247,9 @@ static bool txn_check_is_in_use(const struct group *group, const Vx__OpenBy *ope
 	    group->pending.propose->kind == VX__TXN_KIND__TXN_ACTIVATE) {
 		return false; /* The node's own deactivation ends its holds. */
 	}
+	if (open->yields && group->pending.after == NULL) {
+		return false; /* V204 */
+	}
 	return group->config == NULL || txn_check_is_cut(group, vol) ||
 	       (strcmp(open->how, "block") == 0 && txn_check_is_unblocked(group, vol));
 }

@@ -68,8 +68,8 @@ upgrade b
 protocol_stays b
 upgrade a
 wait_for 60 "a new node becomes the master" on b vxclustadm setmaster b
+wait_for 30 "the data for the old node are not encrypted" output_has '^c/1 +used +none' on a sh -c 'vxstatus || true'
 upgrade c
-check "the data are not encrypted yet" output_has '^b/1 +used +none' on a sh -c 'vxstatus || true'
 protocol_raise a
 stampers_write $NODES
 for node in $NODES; do

@@ -62,7 +62,7 @@ enum nbd_reading { NBD_HEADER, NBD_ISSUE, NBD_PAYLOAD, NBD_SKIP };
 struct nbd_conn {
 	struct vio *vio;
 	int fd;
-	bool structured, has_status, read_only;
+	bool structured, has_status, read_only, write_only;
 	bool closing; /* no more commands */
 	bool receiving, parsing, large;
 	uint32_t inside; /* nbd_enter() */

@@ -323,7 +323,7 @@ static uint32_t nbd_check(const struct nbd_conn *conn, uint32_t type, uint32_t f
 	if ((flags & ~offered) != 0) {
 		return NBD_EINVAL;
 	}
-	if (writes && conn->read_only) {
+	if ((writes && conn->read_only) || (type == NBD_CMD_READ && conn->write_only)) {
 		return NBD_EPERM;
 	}
 	switch (type) {
@@ -518,6 +518,7 @@ int nbd_conn_create(const struct nbd_conn_setup *setup, struct nbd_conn **out_co
 	conn->structured = setup->structured;
 	conn->has_status = setup->has_status;
 	conn->read_only = setup->read_only;
+	conn->write_only = setup->write_only;
 	conn->owner = setup->owner;
 	conn->closed.fn = setup->closed;
 	conn->status.ask = setup->status;

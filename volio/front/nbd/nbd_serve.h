@@ -17,6 +17,7 @@ struct nbd_conn_setup {
 	struct vio *vio;
 	int fd; /* taken over; blocking mode does not matter */
 	bool structured, has_status, read_only;
+	bool write_only; /* V203 */
 	const uint8_t *early;		   /* bytes that came behind the negotiation */
 	size_t early_length;		   /* at most NBD_EARLY_MAX */
 	void (*closed)(struct mail *mail); /* main thread: the connection is over, nothing of it is

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxbackup make and prune: the snapshots, the choice between a full backup and an increment, and
  * the rotation. */
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,25 +16,22 @@
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/size.h"
+#include "base/text.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/utilities.h"
-#include "vxconfigd/cmd/image/backup_run.h"
+#include "vxconfigd/cmd/image/backup_base.h"
+#include "vxconfigd/cmd/image/backup_layout.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/json.h"
-#include "vxconfigd/cmd/print/print_link.h"
 #include "vxconfigd/cmd/print/unit.h"
-#include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/volume/redundancy.h"
 
 #define KEEP_DEFAULT 7
 #define INCREMENTS_DEFAULT 6
-#define CACHE_FRACTION 10 /* of the volume, unless the job has a size */
-#define CACHE_LEAST_SECTORS ((16U << 20) / VX_SECTOR)
 #define HOUR_S 3600
 
 /* ---- the job: what the next backups are made of ---- */
@@ -138,12 +136,36 @@ static int job_take(struct backup_run *run)
 			  ?: job_take_cache(run) ?: job_check_dropped(run);
 }
 
+/* V205. Backups of release 0.4.0 have no GUIDs. */
+static bool volume_is_other(const struct json_object *backup, const char *name,
+			    const char *group_id, const char *guid)
+{
+	const struct json_object *volume = backup_volume(backup, name);
+
+	return volume != NULL && (!fact_is(backup, "group_id", group_id) ||
+				  (guid[0] != '\0' && !fact_is(volume, "guid", "") && !fact_is(volume, "guid", guid)));
+}
+
 static int job_check_volumes(const struct backup_run *run)
 {
+	const struct json_object *last = repository_newest_good(&run->repository);
+
 	FACT_FOR_EACH (volume, run->repository.job, "volumes") {
-		if (reply_volume(run->reply, fact_text(volume, "name")) == NULL) {
-			return complain(run->io->err, BACKUP_TOOL, MSG_VOLUME_UNKNOWN,
-					fact_text(volume, "name"), run->group);
+		const char *name = fact_text(volume, "name");
+		const Vx__Vol *vol = reply_volume(run->reply, name);
+
+		if (vol == NULL) {
+			return complain(run->io->err, BACKUP_TOOL, MSG_VOLUME_UNKNOWN, name,
+					run->group);
+		}
+		if (volume_awaits_image(vol)) {
+			return complain(run->io->err, BACKUP_TOOL, MSG_VOLUME_AWAITS_IMAGE, name);
+		}
+		if (volume_is_other(last, name, backup_config(run)->dg->dgid, vol->guid) &&
+		    volume_tag_value(vol, base_tag_name(run)) == NULL &&
+		    !command_has(run->command, "force")) {
+			return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_OTHER_VOLUME,
+					run->repository.path, fact_text(last, "group"), name);
 		}
 	}
 	return 0;
@@ -151,10 +173,23 @@ static int job_check_volumes(const struct backup_run *run)
 
 /* ---- the rotation ---- */
 
+static bool backup_is_of_others(const struct json_object *backup, const struct json_object *newest)
+{
+	bool is_of_others = !fact_is(backup, "group_id", fact_text(newest, "group_id"));
+
+	FACT_FOR_EACH (volume, newest, "volumes") {
+		is_of_others |= volume_is_other(backup, fact_text(volume, "name"),
+						fact_text(newest, "group_id"), fact_text(volume, "guid"));
+	}
+	return is_of_others;
+}
+
 /* V186: it removes the newest first, so that an interruption leaves no broken chain. */
-static int rotate(struct backup_run *run, struct json_object *report)
+static int rotate(struct backup_run *run, struct json_object *report, bool takes_others)
 {
 	const struct repository *repository = &run->repository;
+	const struct json_object *newest = repository_newest_good(repository);
+	bool keeps_others = false;
 	int64_t wanted = fact_number(repository->job, "keep"), kept_from = 0;
 	struct json_object *removed = json_list(report, "removed");
 	int exit_code = 0;
@@ -170,6 +205,10 @@ static int rotate(struct backup_run *run, struct json_object *report)
 		if (number >= kept_from || fact_is(backup, "type", "unknown")) {
 			continue;
 		}
+		if (!takes_others && backup_is_of_others(backup, newest)) {
+			keeps_others = true;
+			continue;
+		}
 		exit_code = run->is_dry ? 0 : repository_remove(repository, number);
 		if (exit_code == 0) {
 			json_object_array_add(removed, json_object_new_int64(number));
@@ -178,6 +217,10 @@ static int rotate(struct backup_run *run, struct json_object *report)
 			fprintf(run->io->out, "Backup %" PRId64 " %s removed.\n", number,
 				run->is_dry ? "would be" : "is");
 		}
+	}
+	if (keeps_others) {
+		(void)complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_OTHERS_STAY, repository->path,
+			       repository->path);
 	}
 	return exit_code;
 }
@@ -202,7 +245,7 @@ int backup_prune(struct backup_run *run)
 	if (exit_code == 0) {
 		struct json_object *report = facts_new();
 
-		exit_code = rotate(run, report);
+		exit_code = rotate(run, report, command_has(run->command, "force"));
 		report_end(run, report);
 	}
 	return exit_code;
@@ -210,14 +253,14 @@ int backup_prune(struct backup_run *run)
 
 /* ---- the snapshots ---- */
 
-/* Removes the snapshots of this job, except those of the backup, which may be NULL. */
-static int snapshots_remove(struct backup_run *run, const struct json_object *kept)
+/* Removes the snapshots of this job, except those of the backup that have no checkpoint. The backup
+ * may be NULL. A node that is stopping has deactivated the group, and still removes them. */
+static void snapshots_remove(struct backup_run *run, const struct json_object *kept)
 {
 	char prefix[VX_NAME_MAX + 1];
-	int exit_code = backup_query(run);
 
-	if (exit_code != 0) {
-		return exit_code;
+	if (!backup_query_quietly(run)) {
+		return;
 	}
 	snprintf(prefix, sizeof(prefix), BACKUP_SNAPSHOT_PREFIX "%s-",
 		 fact_text(run->repository.job, "id"));
@@ -226,68 +269,13 @@ static int snapshots_remove(struct backup_run *run, const struct json_object *ke
 			!volume_is_cached(vol) || strncmp(vol->name, prefix, strlen(prefix)) != 0;
 
 		FACT_FOR_EACH (volume, kept, "volumes") {
-			is_kept |= fact_is(volume, "snapshot", vol->name);
+			is_kept |= fact_is(volume, "snapshot", vol->name) && !base_has_checkpoint(run, kept, volume);
 		}
 		if (!is_kept && backup_snapshot_remove(run, vol->name) != 0) {
 			(void)complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_SNAPSHOT_STAYS,
 				       vol->name);
 		}
 	}
-	return backup_query(run);
-}
-
-/* The list of changes is exact for two snapshots in one cache (V140), so a snapshot joins its base.
- */
-static void tuple_add(const struct backup_run *run, struct words *words,
-		      const struct json_object *volume, const struct json_object *base)
-{
-	const char *name = fact_text(volume, "name"),
-		   *setting = fact_text(run->repository.job, "cache");
-	const Vx__Vol *origin = reply_volume(run->reply, name);
-	const Vx__Vol *last =
-		reply_volume(run->reply, fact_text(backup_volume(base, name), "snapshot"));
-	char cache[VX_WORD_MAX];
-
-	if (last != NULL && strcmp(fact_text(base, "cache"), setting) == 0) {
-		snprintf(cache, sizeof(cache), "cache=%s",
-			 print_link_cache(backup_config(run), last));
-	} else if (setting[0] != '\0') {
-		snprintf(cache, sizeof(cache), "%s", setting);
-	} else {
-		snprintf(cache, sizeof(cache), "cachesize=%" PRIu64,
-			 MAX(origin != NULL ? origin->len / CACHE_FRACTION : 0,
-			     CACHE_LEAST_SECTORS));
-	}
-	words_add(words, "source=%s/newvol=%s/%s", name, fact_text(volume, "snapshot"), cache);
-}
-
-/* Without a block device, udev does not find a second file system with the origin's UUID. */
-static int vxsnap_without_device(const struct tool_io *io, const struct command *command)
-{
-	request_add_attr(command_request(command), "block", "off");
-	request_add_attr(command_request(command), "comment", "kept by vxbackup");
-	return snapshot_run(io, command);
-}
-
-static int vxsnap_make(const struct tool_io *io, int argc, char **argv)
-{
-	return tool_main(io, &vxsnap_tool, argc, argv, vxsnap_without_device);
-}
-
-/* Counts as vxstatus does, but takes the best column of a layered volume. The result is never 0,
- * which in a backup means "unknown". */
-static unsigned int mirrors_of(const Vx__Config *config, const Vx__Vol *vol)
-{
-	struct redundancy *redundancy = redundancy_of_volumes(config);
-	unsigned int mirrors = 1;
-
-	for_each_part (part, config, vol) {
-		const size_t index = record_index(config, RECORD_VOL, part->rid);
-
-		mirrors = MAX(mirrors, redundancy[index].plexes.mirrors);
-	}
-	free(redundancy);
-	return mirrors;
 }
 
 static void volume_describe(const struct backup_run *run, struct json_object *volume)
@@ -301,12 +289,8 @@ static void volume_describe(const struct backup_run *run, struct json_object *vo
 	}
 	json_add_number(volume, "snapshot_id", snapshot->link->id);
 	json_add_number(volume, "size_bytes", snapshot->len * VX_SECTOR);
-	json_add_number(volume, "mirrors", mirrors_of(config, origin));
-	json_add_bool(volume, "exclusive", origin->exclusive);
-	json_add_bool(volume, "block", origin->block);
-	json_add_text(volume, "user", origin->user);
-	json_add_text(volume, "group", origin->group);
-	json_add_number(volume, "mode", origin->mode);
+	backup_layout_describe(config, origin, volume);
+	base_describe(run, volume);
 }
 
 /* V139: one command takes all of them. */
@@ -317,10 +301,10 @@ static int snapshots_take(struct backup_run *run, struct json_object *backup,
 
 	words_add(&words, "make");
 	FACT_FOR_EACH (volume, backup, "volumes") {
-		tuple_add(run, &words, volume, base);
+		backup_snapshot_add(run, &words, volume, base);
 	}
 
-	int exit_code = words_run(run, &words, vxsnap_make) ?: backup_query(run);
+	int exit_code = backup_snapshots_take(run, &words);
 
 	json_add_number(backup, "time_s", clock_wall_ms() / 1000);
 	for (size_t i = 0; exit_code == 0 && i < fact_count(backup, "volumes"); i++) {
@@ -331,29 +315,28 @@ static int snapshots_take(struct backup_run *run, struct json_object *backup,
 
 /* ---- full or incremental (V185) ---- */
 
-/* Returns false, and gives the backup its reason to be a full one, unless all snapshots of the base
- * are intact. */
+/* Returns false, and gives the backup its reason to be a full one, unless all changes are known. */
 static bool base_is_intact(struct backup_run *run, struct json_object *backup,
 			   const struct json_object *base)
 {
 	FACT_FOR_EACH (volume, backup, "volumes") {
 		const char *name = fact_text(volume, "name");
 		const struct json_object *old = backup_volume(base, name);
-		const char *fault = old != NULL ? backup_snapshot_fault(run, base, old) : NULL;
+		char reason[VX_REASON_MAX];
 
 		if (old == NULL) {
 			fact_set_text(backup, "reason", "volume %s is new", name);
 			return false;
 		}
-		if (fault != NULL) {
-			fact_set_text(backup, "reason", "the last snapshot of %s %s", name, fault);
+		if (!base_check(run, base, old, reason)) {
+			json_add_text(backup, "reason", reason);
 			return false;
 		}
 	}
 	return true;
 }
 
-/* Sets the parent or the reason. Returns the backup whose snapshots are intact, or NULL. */
+/* Sets the parent or the reason. Returns the backup since which all changes are known, or NULL. */
 static const struct json_object *base_choose(struct backup_run *run, struct json_object *backup)
 {
 	const struct json_object *base = repository_newest(&run->repository);
@@ -378,21 +361,19 @@ static const struct json_object *base_choose(struct backup_run *run, struct json
 	return base;
 }
 
-/* The base is checked again afterwards, because it could have been refreshed before it was
- * compared. */
 static bool changes_list(struct backup_run *run, struct json_object *backup,
 			 const struct json_object *base, struct diff_ranges *changes)
 {
 	FACT_FOR_EACH (volume, backup, "volumes") {
-		const char *name = fact_text(volume, "name");
+		char reason[VX_REASON_MAX];
 
-		if (!backup_diff(run, fact_text(backup_volume(base, name), "snapshot"),
-				 fact_text(volume, "snapshot"), &changes[volume_index])) {
-			fact_set_text(backup, "reason", "the changes of %s cannot be listed", name);
+		if (!base_changes(run, base, backup_volume(base, fact_text(volume, "name")),
+				  fact_text(volume, "snapshot"), &changes[volume_index], reason)) {
+			json_add_text(backup, "reason", reason);
 			return false;
 		}
 	}
-	return backup_query(run) == 0 && base_is_intact(run, backup, base);
+	return true;
 }
 
 /* ---- the copy ---- */
@@ -413,11 +394,12 @@ static int volume_copy(struct backup_run *run, const struct json_object *backup,
 	snprintf(title, sizeof(title), "%s: copy", name);
 	work.title = title;
 
-	bool is_done = parent != 0 ? image_write_changes(&work, changes, parent_path)
-				   : image_write_full(&work);
+	bool is_done = image_create(&work) && (parent != 0 ? image_write_changes(&work, changes, parent_path)
+				   : image_write_full(&work));
 
 	snprintf(title, sizeof(title), "%s: checksum", name);
 	is_done = is_done && image_seal(&work, &sum);
+	image_close(&work);
 
 	/* An invalid snapshot also explains a failed copy. */
 	int exit_code = backup_query(run);
@@ -455,16 +437,33 @@ static int volumes_copy(struct backup_run *run, struct json_object *backup,
 	return exit_code;
 }
 
-/* A tag shows the time of the backup to vxstatus on every node. The backup is good without it. */
-static void volumes_tag(const struct backup_run *run, const struct json_object *backup)
+/* Tags show the result to vxstatus on every node. The backup is good without them. */
+static void volumes_tag(struct backup_run *run, const struct json_object *backup)
 {
-	FACT_FOR_EACH (volume, backup, "volumes") {
-		struct words words = words_begin(run, "vxassist");
+	char time[VX_WORD_MAX];
 
-		words_add(&words, "settag");
-		words_add(&words, "%s", fact_text(volume, "name"));
-		words_add(&words, VOLUME_TAG_BACKUP "=%" PRId64, fact_number(backup, "time_s"));
-		(void)words_run(run, &words, vxassist_run);
+	snprintf(time, sizeof(time), "%" PRId64, fact_number(backup, "time_s"));
+	FACT_FOR_EACH (volume, backup, "volumes") {
+		const char *name = fact_text(volume, "name");
+		const Vx__Vol *vol = reply_volume(run->reply, name);
+
+		if (vol != NULL && volume_tag_value(vol, VOLUME_TAG_FAILED) != NULL) {
+			(void)backup_tag_remove(run, name, VOLUME_TAG_FAILED);
+		}
+		(void)backup_tag_set(run, name, VOLUME_TAG_BACKUP, time);
+		(void)base_record(run, backup, volume);
+	}
+}
+
+static void volumes_tag_failure(struct backup_run *run)
+{
+	char time[VX_WORD_MAX];
+
+	snprintf(time, sizeof(time), "%" PRIu64, clock_wall_ms() / 1000);
+	FACT_FOR_EACH (volume, backup_query_quietly(run) ? run->repository.job : NULL, "volumes") {
+		if (reply_volume(run->reply, fact_text(volume, "name")) != NULL) {
+			(void)backup_tag_set(run, fact_text(volume, "name"), VOLUME_TAG_FAILED, time);
+		}
 	}
 }
 
@@ -490,17 +489,18 @@ static struct json_object *backup_new(const struct backup_run *run)
 	return backup;
 }
 
-/* V186: the base keeps its snapshots until the new backup exists. */
+/* V186: the base keeps its snapshots and checkpoints until the new backup exists. */
 static int backup_write(struct backup_run *run, struct json_object *backup,
 			const struct json_object *base)
 {
 	struct repository *repository = &run->repository;
-	int exit_code = repository_begin(repository) ?: (run->is_new_job ? repository_save_job(repository) : 0) ?: snapshots_remove(run, base);
+	int exit_code = repository_begin(repository) ?: (run->is_new_job ? repository_save_job(repository) : 0);
 
 	if (exit_code != 0) {
 		return exit_code;
 	}
-	exit_code = snapshots_take(run, backup, base);
+	snapshots_remove(run, base);
+	exit_code = backup_query(run) ?: snapshots_take(run, backup, base);
 	image_catch_signals();
 	exit_code = exit_code ?: volumes_copy(run, backup, base) ?: repository_commit(repository, backup);
 	if (exit_code == 0) {
@@ -508,9 +508,27 @@ static int backup_write(struct backup_run *run, struct json_object *backup,
 	} else {
 		(void)repository_discard(repository);
 	}
-	(void)snapshots_remove(run, exit_code == 0 ? backup : base);
+	snapshots_remove(run, exit_code == 0 ? backup : base);
 	/* A setting with which the backup has failed must not stop the next ones. */
 	return exit_code ?: repository_save_job(repository);
+}
+
+/* Escapes the directory as "systemd-escape --path" does. */
+static void timer_describe(const char *path, struct json_object *backup)
+{
+	char name[4 * PATH_MAX] = "";
+
+	for (const char *at = path + 1; *at != '\0'; at++) {
+		const unsigned char byte = (unsigned char)*at;
+
+		if (byte == '/' || byte == ':' || byte == '_' || (byte < 128 && isalnum(byte)) ||
+		    (byte == '.' && at > path + 1)) {
+			text_append(name, sizeof(name), "%c", byte == '/' ? '-' : byte);
+		} else {
+			text_append(name, sizeof(name), "\\x%02x", byte);
+		}
+	}
+	fact_set_text(backup, "timer", "vxha-backup@%s.timer", name[0] != '\0' ? name : "-");
 }
 
 static void backup_tell(const struct backup_run *run, struct json_object *backup)
@@ -518,6 +536,7 @@ static void backup_tell(const struct backup_run *run, struct json_object *backup
 	const bool is_full = fact_number(backup, "parent") == 0;
 
 	json_add_text(backup, "type", is_full ? "full" : "incremental");
+	timer_describe(run->repository.path, backup);
 	if (run->is_json) {
 		return;
 	}
@@ -529,6 +548,11 @@ static void backup_tell(const struct backup_run *run, struct json_object *backup
 			unit_format(backup_bytes(backup) / VX_SECTOR, 'h').text);
 	}
 	fputs(".\n", run->io->out);
+	if (!run->is_dry && fact_number(backup, "number") == 1) {
+		fprintf(run->io->out,
+			"For a backup each night, run on every node: systemctl enable --now '%s'\n",
+			fact_text(backup, "timer"));
+	}
 }
 
 /* A timer on each node passes age=. A backup from the future is due, or a wrong clock would stop
@@ -567,21 +591,29 @@ int backup_make(struct backup_run *run)
 	if (skips != NULL) {
 		return backup_skip(run, skips);
 	}
-	exit_code = exit_code ?: backup_query(run) ?: job_check_volumes(run);
 	if (exit_code != 0) {
 		return exit_code;
 	}
 
-	struct json_object *backup = backup_new(run);
-	const struct json_object *base = base_choose(run, backup);
+	struct json_object *backup = NULL;
 
-	exit_code = run->is_dry ? 0 : backup_write(run, backup, base);
+	exit_code = backup_query(run) ?: job_check_volumes(run);
+	if (exit_code == 0) {
+		backup = backup_new(run);
+
+		const struct json_object *base = base_choose(run, backup);
+
+		exit_code = run->is_dry ? 0 : backup_write(run, backup, base);
+	}
 	if (exit_code != 0) {
+		if (!run->is_dry && repository_newest(&run->repository) != NULL) {
+			volumes_tag_failure(run);
+		}
 		json_object_put(backup);
 		return exit_code;
 	}
 	backup_tell(run, backup);
-	exit_code = run->is_dry ? 0 : repository_load(&run->repository) ?: rotate(run, backup);
+	exit_code = run->is_dry ? 0 : repository_load(&run->repository) ?: rotate(run, backup, false);
 	report_end(run, backup);
 	return exit_code;
 }

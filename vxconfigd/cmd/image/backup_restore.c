@@ -10,7 +10,8 @@
 #include "base/model/volume.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/utilities.h"
-#include "vxconfigd/cmd/image/backup_run.h"
+#include "vxconfigd/cmd/image/backup_base.h"
+#include "vxconfigd/cmd/image/backup_layout.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -61,104 +62,14 @@ static int plan_make(const struct backup_run *run, struct json_object *plan,
 	return exit_code;
 }
 
-static int target_try(const struct backup_run *run, const struct json_object *volume,
-		      const char *target, int64_t mirrors, bool is_dry)
-{
-	struct words words = words_begin(run, "vxassist");
-
-	if (is_dry) {
-		words_add(&words, "--dry-run");
-	}
-	words_add(&words, "make");
-	words_add(&words, "%s", target);
-	words_add(&words, "%" PRId64, fact_number(volume, "size_bytes") / VX_SECTOR);
-	words_add(&words, "exclusive=%s", fact_flag(volume, "exclusive") ? "on" : "off");
-	words_add(&words, "block=%s", fact_flag(volume, "block") ? "on" : "off");
-	if (!fact_is(volume, "user", "")) {
-		words_add(&words, "user=%s", fact_text(volume, "user"));
-	}
-	if (!fact_is(volume, "group", "")) {
-		words_add(&words, "group=%s", fact_text(volume, "group"));
-	}
-	if (fact_number(volume, "mode") != 0) {
-		words_add(&words, "mode=%04" PRIo64, (uint64_t)fact_number(volume, "mode"));
-	}
-	if (mirrors > 1) {
-		words_add(&words, "layout=mirror");
-		words_add(&words, "logtype=drl");
-		words_add(&words, "nmirror=%" PRId64, mirrors);
-	}
-	return words_run(run, &words, vxassist_run);
-}
-
-/* Returns as many of the backup's mirrors as the group has room for. */
-static int64_t mirrors_that_fit(const struct backup_run *run, const struct json_object *volume,
-				const char *target)
-{
-	int64_t mirrors = MIN(fact_number(volume, "mirrors"), VX_PLEXES_MAX);
-	struct tool_io io = *run->io;
-	struct backup_run quiet = *run;
-
-	quiet.io = &io;
-	io.err = fopen("/dev/null", "we");
-	if (io.err != NULL) {
-		while (mirrors > 1 && target_try(&quiet, volume, target, mirrors, true) != 0) {
-			mirrors--;
-		}
-		fclose(io.err);
-	}
-	return mirrors;
-}
-
-static int target_make(const struct backup_run *run, const struct json_object *volume,
-		       const char *target, bool is_dry)
-{
-	return target_try(run, volume, target, mirrors_that_fit(run, volume, target), is_dry) == 0
-		       ? 0
-		       : refuse(run, target,
-				"it cannot be made; make it with vxassist, and restore with -f");
-}
-
 static bool is_cached_snapshot_of(const Vx__Vol *snapshot, const Vx__Vol *vol)
 {
 	return volume_is_cached(snapshot) && snapshot->snapshot_of == vol->rid;
 }
 
-static bool is_own_snapshot(const Vx__Vol *snapshot)
+/* All nodes refuse to stop a volume that they have open, also with -f. */
+static int target_check_closed(const struct backup_run *run, const char *target)
 {
-	return strncmp(snapshot->name, BACKUP_SNAPSHOT_PREFIX, strlen(BACKUP_SNAPSHOT_PREFIX)) == 0;
-}
-
-static int target_check(const struct backup_run *run, const struct json_object *volume,
-			const char *target)
-{
-	const Vx__Vol *vol = reply_volume(run->reply, target);
-
-	if (vol == NULL) {
-		return target_make(run, volume, target, true);
-	}
-	if (!command_has(run->command, "force")) {
-		return refuse(run, target,
-			      "it exists; restore to a new name with VOLUME=NAME, or overwrite it "
-			      "with -f");
-	}
-	if (!volume_is_started(vol) ||
-	    vol->len * VX_SECTOR < (uint64_t)fact_number(volume, "size_bytes")) {
-		return refuse(run, target,
-			      volume_is_started(vol) ? "it is smaller than the backup"
-						     : "it is not started (vxvol start)");
-	}
-	for_each_volume (snapshot, backup_config(run)) {
-		if (is_cached_snapshot_of(snapshot, vol) && !is_own_snapshot(snapshot) &&
-		    link_is_valid(backup_config(run), snapshot->link)) {
-			return refuse(run, target,
-				      "that could overflow the cache of its snapshots; remove them "
-				      "(vxsnap list), "
-				      "or restore to a new name with VOLUME=NAME");
-		}
-	}
-
-	/* All nodes refuse to stop a volume that they have open, also with -f. */
 	struct words words = words_begin(run, "vxvol");
 
 	words_add(&words, "--dry-run");
@@ -172,6 +83,37 @@ static int target_check(const struct backup_run *run, const struct json_object *
 		(void)refuse(run, target, "it must be closed on all nodes");
 	}
 	return exit_code;
+}
+
+static int target_check(const struct backup_run *run, const struct json_object *volume,
+			const char *target)
+{
+	const Vx__Vol *vol = reply_volume(run->reply, target);
+
+	if (vol == NULL) {
+		return backup_layout_check(run, volume, target);
+	}
+	if (!command_has(run->command, "force") && !volume_awaits_image(vol)) {
+		return refuse(run, target,
+			      "it exists; restore to a new name with VOLUME=NAME, or overwrite it "
+			      "with -f");
+	}
+	if (!volume_is_started(vol) ||
+	    vol->len * VX_SECTOR < (uint64_t)fact_number(volume, "size_bytes")) {
+		return refuse(run, target,
+			      volume_is_started(vol) ? "it is smaller than the backup"
+						     : "it is not started (vxvol start)");
+	}
+	for_each_volume (snapshot, backup_config(run)) {
+		if (is_cached_snapshot_of(snapshot, vol) && !volume_is_backup_snapshot(snapshot) &&
+		    link_is_valid(backup_config(run), snapshot->link)) {
+			return refuse(run, target,
+				      "that could overflow the cache of its snapshots; remove them "
+				      "(vxsnap list), "
+				      "or restore to a new name with VOLUME=NAME");
+		}
+	}
+	return target_check_closed(run, target);
 }
 
 static int targets_check(struct backup_run *run, const struct json_object *plan,
@@ -207,62 +149,67 @@ static int images_check(struct backup_run *run, const struct json_object *plan,
 	return exit_code;
 }
 
-/*
- * The data is worth more than its mirrors, so a lack of disks only gets a warning.
- *
- * Release 0.4.0 wrote 0 for the mirrors of every volume. Such a volume is made with the defaults of
- * its group, because a guess could take the space that the next volume of the restore needs.
- */
-static void mirrors_warn(const struct backup_run *run, const struct json_object *backup,
-			 const struct json_object *item)
+/* V203: no open follows the tag, so the volume is checked for earlier ones afterwards. */
+static int target_mark(const struct backup_run *run, const struct json_object *backup,
+		       const Vx__Vol *vol)
 {
-	const char *name = fact_text(item, "name"), *target = fact_text(item, "target");
-	const int64_t wanted = fact_number(backup_volume(backup, name), "mirrors");
-	char evidence[VX_REASON_MAX] = "";
-	int64_t missing = 1;
+	int exit_code = backup_tag_set(run, vol->name, VOLUME_TAG_RESTORING, fact_text(backup, "number"));
 
-	if (wanted > 0) {
-		const int64_t fit = mirrors_that_fit(run, backup_volume(backup, name), target);
-
-		if (fit < wanted) {
-			(void)complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_MIRRORS_FEWER, target,
-				       (long long)fit, (long long)wanted, run->group, target,
-				       (long long)(wanted - fit));
-		}
-		return;
+	if (exit_code != 0) {
+		(void)refuse(run, vol->name, "the configuration cannot record the restore");
 	}
-	FACT_FOR_EACH (other, run->repository.catalog, "backups") {
-		const int64_t mirrors = fact_number(backup_volume(other, name), "mirrors");
-
-		if (mirrors > 0 && fact_is(other, "group", fact_text(backup, "group"))) {
-			snprintf(evidence, sizeof(evidence),
-				 " (backup %" PRId64 " records %" PRId64 ")",
-				 fact_number(other, "number"), mirrors);
-			missing = mirrors > 1 ? mirrors - 1 : 1;
-			break;
-		}
-	}
-	(void)complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_MIRRORS_UNKNOWN, target,
-		       (long long)fact_number(backup, "number"), evidence, run->group, target,
-		       (long long)missing);
+	return exit_code ?: target_check_closed(run, vol->name);
 }
 
 /* vxbackup's own snapshots of the target would only fill their cache. */
-static int target_prepare(struct backup_run *run, const struct json_object *volume,
-			  const char *target)
+static int target_prepare(struct backup_run *run, const struct json_object *backup,
+			  const struct json_object *item)
 {
-	const Vx__Vol *vol = reply_volume(run->reply, target);
+	const struct json_object *volume = backup_volume(backup, fact_text(item, "name"));
+	const Vx__Vol *vol = reply_volume(run->reply, fact_text(item, "target"));
 	int exit_code = 0;
 
 	if (vol == NULL) {
-		return target_make(run, volume, target, false) ?: backup_query(run);
+		return backup_layout_make(run, backup, volume, fact_text(item, "target"));
+	}
+	backup_layout_compare(run, volume, vol);
+	if (run->is_dry) {
+		return 0;
 	}
 	for_each_volume (snapshot, backup_config(run)) {
-		if (is_cached_snapshot_of(snapshot, vol) && is_own_snapshot(snapshot)) {
+		if (is_cached_snapshot_of(snapshot, vol) && volume_is_backup_snapshot(snapshot)) {
 			exit_code = exit_code ?: backup_snapshot_remove(run, snapshot->name);
 		}
 	}
-	return exit_code;
+	return exit_code ?: target_mark(run, backup, vol);
+}
+
+/* No byte was written yet, so the volumes that were sound before the command still are. */
+static void targets_unmark(const struct backup_run *run, const struct json_object *plan,
+			   size_t count)
+{
+	for (size_t i = 0; i < count && !run->is_dry; i++) {
+		const Vx__Vol *vol = reply_volume(run->reply, fact_text(fact_item(plan, "volumes", i), "target"));
+
+		if (vol != NULL && !volume_awaits_image(vol)) {
+			(void)backup_tag_remove(run, vol->name, VOLUME_TAG_RESTORING);
+		}
+	}
+}
+
+/* V205: a volume that has got its own backup again may go on in this directory. */
+static int target_finish(const struct backup_run *run, const struct json_object *item)
+{
+	const char *target = fact_text(item, "target");
+
+	if (backup_tag_remove(run, target, VOLUME_TAG_RESTORING) != 0) {
+		return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_HALF_RESTORED, target,
+				"the configuration cannot record the end");
+	}
+	if (fact_is(item, "name", target) && run->repository.job != NULL) {
+		(void)backup_tag_set(run, target, base_tag_name(run), BASE_RESTORED);
+	}
+	return 0;
 }
 
 static int target_write(struct backup_run *run, const struct json_object *backup,
@@ -273,16 +220,21 @@ static int target_write(struct backup_run *run, const struct json_object *backup
 		backup_work(run, target, repository_image(&run->repository, backup, name));
 
 	work.title = target;
-	if (!run->is_dry && !image_restore(&work)) {
+	if (!image_restore(&work)) {
 		return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_HALF_RESTORED, target,
 				work.reason);
 	}
+	return 0;
+}
+
+static void target_tell(const struct backup_run *run, const struct json_object *backup,
+			const struct json_object *item)
+{
 	if (!run->is_json) {
 		fprintf(run->io->out, "Volume %s %s the data of %s from backup %" PRId64 ".\n",
-			target, run->is_dry ? "would get" : "has", name,
-			fact_number(backup, "number"));
+			fact_text(item, "target"), run->is_dry ? "would get" : "has",
+			fact_text(item, "name"), fact_number(backup, "number"));
 	}
-	return 0;
 }
 
 /* The targets are checked again, because the check of the images takes long. */
@@ -291,20 +243,24 @@ static int plan_run(struct backup_run *run, const struct json_object *plan,
 {
 	int exit_code = targets_check(run, plan, backup) ?: images_check(run, plan, backup) ?: targets_check(run, plan, backup);
 
-	FACT_FOR_EACH (item, plan, "volumes") {
-		const struct json_object *volume = backup_volume(backup, fact_text(item, "name"));
-		const char *target = fact_text(item, "target");
-
-		if (exit_code == 0 && reply_volume(run->reply, target) == NULL) {
-			mirrors_warn(run, backup, item);
-		}
-		if (exit_code == 0 && !run->is_dry) {
-			exit_code = target_prepare(run, volume, target);
+	for (size_t i = 0; exit_code == 0 && i < fact_count(plan, "volumes"); i++) {
+		exit_code = target_prepare(run, backup, fact_item(plan, "volumes", i));
+		if (exit_code != 0) {
+			targets_unmark(run, plan, i + 1);
 		}
 	}
+	exit_code = exit_code ?: backup_query(run);
 	image_catch_signals();
-	FACT_FOR_EACH (item, plan, "volumes") {
+	/* The volumes belong together, so none is opened before all have their data. */
+	FACT_FOR_EACH (item, run->is_dry ? NULL : plan, "volumes") {
 		exit_code = exit_code ?: target_write(run, backup, item);
+	}
+	FACT_FOR_EACH (item, run->is_dry ? NULL : plan, "volumes") {
+		exit_code = exit_code ?: target_finish(run, item);
+	}
+	exit_code = exit_code ?: backup_query(run);
+	FACT_FOR_EACH (item, exit_code == 0 ? plan : NULL, "volumes") {
+		target_tell(run, backup, item);
 	}
 	return exit_code;
 }

@@ -6,17 +6,23 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/format/cow_size.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/output.h"
+#include "vxconfigd/cmd/print/print_link.h"
+#include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 
 #define NUMBER_DIGITS_MAX 6
+#define CACHE_FRACTION 10 /* of the volume, unless the job has a size */
+#define CACHE_LEAST_SECTORS ((16U << 20) / VX_SECTOR)
 
 int backup_number(const struct backup_run *run, const char *key, int64_t least, int64_t *value)
 {
@@ -79,6 +85,23 @@ int backup_query(struct backup_run *run)
 	return reply->group[0]->activation != VX__ACTIVATION__ACT_OFF
 		       ? 0
 		       : complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NOT_ACTIVE, run->group);
+}
+
+bool backup_query_quietly(struct backup_run *run)
+{
+	const struct tool_io *io = run->io;
+	const Vx__Reply *before = run->reply;
+	struct tool_io quiet = *io;
+	char *messages = NULL;
+	size_t length = 0;
+
+	quiet.err = quiet.client.err = memory_stream(&messages, &length);
+	run->io = &quiet;
+	(void)backup_query(run);
+	run->io = io;
+	fclose(quiet.err);
+	free(messages);
+	return run->reply != before;
 }
 
 const Vx__Config *backup_config(const struct backup_run *run)
@@ -147,6 +170,70 @@ const char *backup_snapshot_fault(struct backup_run *run, const struct json_obje
 	return !is_known ? "cannot be read" : writes.count > 0 ? "was written to" : NULL;
 }
 
+/* The list of changes is exact for two snapshots in one cache (V140), so a snapshot joins its base.
+ */
+void backup_snapshot_add(const struct backup_run *run, struct words *words,
+		      const struct json_object *volume, const struct json_object *base)
+{
+	const char *name = fact_text(volume, "name"),
+		   *setting = fact_text(run->repository.job, "cache");
+	const Vx__Vol *origin = reply_volume(run->reply, name);
+	const Vx__Vol *last =
+		reply_volume(run->reply, fact_text(backup_volume(base, name), "snapshot"));
+	char cache[VX_WORD_MAX];
+
+	if (last != NULL && strcmp(fact_text(base, "cache"), setting) == 0) {
+		snprintf(cache, sizeof(cache), "cache=%s",
+			 print_link_cache(backup_config(run), last));
+	} else if (setting[0] != '\0') {
+		snprintf(cache, sizeof(cache), "%s", setting);
+	} else {
+		snprintf(cache, sizeof(cache), "cachesize=%" PRIu64,
+			 MAX(origin != NULL ? origin->len / CACHE_FRACTION : 0,
+			     CACHE_LEAST_SECTORS));
+	}
+	words_add(words, "source=%s/newvol=%s/%s", name, fact_text(volume, "snapshot"), cache);
+}
+
+/* Without a block device, udev does not find a second file system with the origin's UUID. */
+static int vxsnap_without_device(const struct tool_io *io, const struct command *command)
+{
+	request_add_attr(command_request(command), "block", "off");
+	request_add_attr(command_request(command), "comment", "kept by vxbackup");
+	return snapshot_run(io, command);
+}
+
+static int vxsnap_make(const struct tool_io *io, int argc, char **argv)
+{
+	return tool_main(io, &vxsnap_tool, argc, argv, vxsnap_without_device);
+}
+
+int backup_snapshots_take(struct backup_run *run, struct words *words)
+{
+	return words_run(run, words, vxsnap_make) ?: backup_query(run);
+}
+
+int backup_tag_set(const struct backup_run *run, const char *volume, const char *name,
+		   const char *value)
+{
+	struct words words = words_begin(run, "vxassist");
+
+	words_add(&words, "settag");
+	words_add(&words, "%s", volume);
+	words_add(&words, "%s=%s", name, value);
+	return words_run(run, &words, vxassist_run);
+}
+
+int backup_tag_remove(const struct backup_run *run, const char *volume, const char *name)
+{
+	struct words words = words_begin(run, "vxassist");
+
+	words_add(&words, "removetag");
+	words_add(&words, "%s", volume);
+	words_add(&words, "%s", name);
+	return words_run(run, &words, vxassist_run);
+}
+
 int backup_snapshot_remove(const struct backup_run *run, const char *name)
 {
 	struct words words = words_begin(run, "vxedit");
@@ -211,6 +298,9 @@ int words_run(const struct backup_run *run, struct words *words,
 	size_t length = 0;
 
 	io.out = memory_stream(&output, &length);
+	if (words->is_quiet) {
+		io.err = io.client.err = io.out;
+	}
 	PROTO_ADD(words->word, words->count, NULL);
 
 	int exit_code = utility(&io, (int)words->count - 1, words->word);

@@ -25,11 +25,14 @@ struct backup_run {
 struct words {
 	char **word;
 	size_t count;
+	bool is_quiet; /* The utility's messages are dropped too. */
 };
 
 int backup_make(struct backup_run *run);
 int backup_prune(struct backup_run *run);
 int backup_restore(struct backup_run *run);
+/* Compares the images of a backup with the data that the volumes had then, as far as they have it. */
+int backup_compare(struct backup_run *run, const struct json_object *backup);
 /* Says why "make" with age= does nothing, and returns 0. */
 int backup_skip(const struct backup_run *run, const char *reason);
 
@@ -39,6 +42,8 @@ int backup_number(const struct backup_run *run, const char *key, int64_t least, 
 int backup_named(const struct backup_run *run, const struct json_object **out_backup);
 /* Fetches the records of run->group, once this node's vxiod has loaded them. */
 int backup_query(struct backup_run *run);
+/* The same without a message, and also if this node has not activated the group. */
+bool backup_query_quietly(struct backup_run *run);
 const Vx__Config *backup_config(const struct backup_run *run);
 /* Returns the work on an export of the group. Its texts last until the next call. */
 struct image_work backup_work(struct backup_run *run, const char *volume,
@@ -51,6 +56,14 @@ const char *backup_snapshot_fault(struct backup_run *run, const struct json_obje
 /* Lists the changes between two snapshots, and prints no message. */
 bool backup_diff(const struct backup_run *run, const char *from, const char *to,
 		 struct diff_ranges *out_ranges);
+/* Adds the word of vxsnap make that takes the volume's snapshot. "base" may be NULL. */
+void backup_snapshot_add(const struct backup_run *run, struct words *words,
+			 const struct json_object *volume, const struct json_object *base);
+/* Runs vxsnap with these words, and fetches the records. */
+int backup_snapshots_take(struct backup_run *run, struct words *words);
+int backup_tag_set(const struct backup_run *run, const char *volume, const char *name,
+		   const char *value);
+int backup_tag_remove(const struct backup_run *run, const char *volume, const char *name);
 int backup_snapshot_remove(const struct backup_run *run, const char *name);
 /* Checks one image against its checksum, and marks its backup if that fails. */
 int backup_check_volume(struct backup_run *run, int64_t number, const char *name);

@@ -201,6 +201,19 @@ static struct uri export_uri(const struct image_work *work)
 	return uri;
 }
 
+bool image_create(struct image_work *work)
+{
+	work->fd = open(work->path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	return work->fd >= 0 || fail(work, strerror(errno));
+}
+
+void image_close(struct image_work *work)
+{
+	if (work->fd >= 0) {
+		close(work->fd);
+	}
+}
+
 bool image_write_full(struct image_work *work)
 {
 	const struct uri uri = export_uri(work);
@@ -255,12 +268,15 @@ bool image_write_changes(struct image_work *work, const struct diff_ranges *chan
 			 const char *parent)
 {
 	const struct uri uri = export_uri(work);
+	struct qemu rebase = { .argv = ARGV("qemu-img", "rebase", "-u", "-f", "qcow2", "-F", "qcow2",
+					    "-b", parent, work->path),
+			       .input = SPAWN_NULL };
 
+	/* The status of the rebase does not cover its last flush. */
 	return qemu_run(work, ARGV("qemu-img", "create", "-q", "-f", "qcow2", "-F", "raw", "-b",
 				   uri.text, work->path)) &&
 	       changes_copy(work, changes) &&
-	       qemu_run(work, ARGV("qemu-img", "rebase", "-u", "-f", "qcow2", "-F", "qcow2", "-b",
-				   parent, work->path));
+	       qemu_run_with(work, &rebase) && (rebase.complaint[0] == '\0' || fail(work, rebase.complaint));
 }
 
 /* Without -t writeback, qemu-img would send no flush. */
@@ -309,6 +325,7 @@ static int file_sum(const struct image_work *work, int fd, struct image_sum *sum
 	return error;
 }
 
+/* The checksum gets a descriptor of its own, with which NFS finds the new length. */
 bool image_seal(struct image_work *work, struct image_sum *out_sum)
 {
 	int fd = open(work->path, O_RDONLY | O_CLOEXEC);
@@ -318,7 +335,7 @@ bool image_seal(struct image_work *work, struct image_sum *out_sum)
 	}
 	sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WRITE); /* The disk works during the checksum. */
 
-	int error = file_sum(work, fd, out_sum) ?: fsync(fd) == 0 ? 0 : -errno;
+	int error = file_sum(work, fd, out_sum) ?: fsync(work->fd) == 0 ? 0 : -errno;
 
 	close(fd);
 	return error == 0 || fail(work, strerror(-error));

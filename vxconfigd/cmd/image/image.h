@@ -16,6 +16,7 @@ struct image_work {
 	const char *title;	    /* of the progress line */
 	FILE *progress;		    /* NULL: none */
 	char reason[VX_REASON_MAX];
+	int fd; /* from image_create() to image_close() */
 };
 
 struct image_sum {
@@ -25,6 +26,11 @@ struct image_sum {
 
 /* From now on, the first SIGINT, SIGTERM or SIGHUP only makes the functions below fail. */
 void image_catch_signals(void);
+
+/* Makes the empty file. Linux reports a failed writeback to each descriptor that was open before,
+ * but to a later one only if no other has seen it. */
+bool image_create(struct image_work *work);
+void image_close(struct image_work *work);
 
 bool image_write_full(struct image_work *work);
 /* parent is the path of the image that has the other ranges, relative to the new image. */

@@ -20,8 +20,8 @@ static const struct tool_option vxbackup_options[] = {
 	OPTION_ROW_GROUP,
 	{ 'n', "dry-run", NULL, OPTION_LOCAL, "say what would happen, change nothing" },
 	{ 'f', "force", NULL, OPTION_LOCAL,
-	  "restore: overwrite a volume; make: leave a volume out from now on" },
-	OPTION_ROW_WORDS("full: no increment; compare: also compare with the kept snapshots"),
+	  "restore: overwrite; make: take other volumes; prune: also those of earlier ones" },
+	OPTION_ROW_WORDS("full: no increment; compare: also compare with the volumes"),
 	OPTION_ROW_QUIET,
 	OPTION_ROW_JSON,
 	OPTION_ROW_PROGRESS('v'),
@@ -77,30 +77,6 @@ static int backup_list(const struct backup_run *run)
 	}
 	table_print(table, run->io->out);
 	return 0;
-}
-
-static int backup_compare(struct backup_run *run, const struct json_object *backup)
-{
-	snprintf(run->group, sizeof(run->group), "%s", fact_text(backup, "group"));
-
-	int exit_code = backup_query(run);
-
-	FACT_FOR_EACH (volume, exit_code == 0 ? backup : NULL, "volumes") {
-		const char *name = fact_text(volume, "name"),
-			   *fault = backup_snapshot_fault(run, backup, volume);
-		struct image_work work =
-			backup_work(run, fact_text(volume, "snapshot"),
-				    repository_image(&run->repository, backup, name));
-
-		if (fault != NULL) {
-			snprintf(work.reason, sizeof(work.reason), "that snapshot %s", fault);
-		}
-		if (fault != NULL || !image_compare(&work)) {
-			return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NOT_EQUAL, work.path,
-					work.volume, work.reason);
-		}
-	}
-	return exit_code;
 }
 
 static int backup_check(struct backup_run *run, const struct json_object *backup)

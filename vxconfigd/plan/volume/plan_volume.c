@@ -237,6 +237,12 @@ static int make_finish(struct plan_work *work, Vx__Vol *vol, const struct layout
 	if (error == 0 && layout->allsites) {
 		error = plan_site_bind(work, vol, true, layout->siteconsistent);
 	}
+	if (error == 0 && work->attrs.sectorsize.text != NULL) {
+		error = plan_check_feature(work, FEATURE_SECTOR_SIZE, NULL);
+		for_each_part (part, work->after, vol) {
+			part->sector_bytes = (uint32_t)strtoul(work->attrs.sectorsize.text, NULL, 10);
+		}
+	}
 	error = error == 0 ? plan_permissions(work, vol) : error;
 	error = error == 0 ? plan_volume_tags_initial(work, vol) : error;
 	if (error != 0) {

@@ -2,6 +2,8 @@
 /* Planning for a volume that is filled with zeroes before applications can use it (V91). */
 #include "vxconfigd/plan/volume/plan_zero.h"
 
+#include "base/model/backup_tags.h"
+
 static int zero_begin_flat(struct plan_work *work, Vx__Vol *vol)
 {
 	vol->zeroing = work->after->next_rid++;
@@ -21,6 +23,9 @@ int plan_zero_begin(struct plan_work *work, Vx__Vol *vol)
 
 int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol)
 {
+	if (volume_awaits_image(vol)) {
+		return plan_say(work, VOLUME_AWAITS_IMAGE, vol->name);
+	}
 	return vol->zeroing == 0 ? 0 : plan_say(work, VOLUME_ZEROING, vol->name);
 }
 

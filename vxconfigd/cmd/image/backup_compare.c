@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * vxbackup -o compare verify. An image must equal its kept snapshot. With a checkpoint instead, the
+ * image and the changes since then must together equal a new snapshot.
+ */
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <json-c/json_object.h>
+
+#include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/image/backup_base.h"
+#include "vxconfigd/cmd/print/json.h"
+
+static int differ(const struct backup_run *run, const char *image, const char *snapshot,
+		  const char *reason)
+{
+	return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NOT_EQUAL, image, snapshot, reason);
+}
+
+/* The directory of the backups may be read-only, so the changes go to a temporary one. */
+static bool changes_compare(struct image_work *work, const struct diff_ranges *changes)
+{
+	const char *image = work->path;
+	char directory[PATH_MAX], path[PATH_MAX + VX_NAME_MAX];
+
+	snprintf(directory, sizeof(directory), "%s/vxbackup.XXXXXX",
+		 secure_getenv("TMPDIR") ?: "/var/tmp");
+	if (mkdtemp(directory) == NULL) {
+		snprintf(work->reason, sizeof(work->reason), "TMPDIR: %s", strerror(errno));
+		return false;
+	}
+	snprintf(path, sizeof(path), "%s/changes.qcow2", directory);
+	work->path = path;
+
+	const bool is_equal = image_write_changes(work, changes, image) && image_compare(work);
+
+	work->path = image;
+	unlink(path);
+	rmdir(directory);
+	return is_equal;
+}
+
+static int checkpoint_compare(struct backup_run *run, const struct json_object *backup,
+			      const struct json_object *volume)
+{
+	struct json_object *now = facts_new();
+	struct words words = words_begin(run, "vxsnap");
+	struct diff_ranges changes = { 0 };
+
+	/* The next backup removes a snapshot of this name that is left over. */
+	json_add_text(now, "name", fact_text(volume, "name"));
+	fact_set_text(now, "snapshot", BACKUP_SNAPSHOT_PREFIX "%s-v%d",
+		      fact_text(run->repository.job, "id"), (int)getpid());
+	words_add(&words, "make");
+	backup_snapshot_add(run, &words, now, NULL);
+
+	int exit_code = backup_snapshots_take(run, &words);
+
+	if (exit_code == 0) {
+		struct image_work work = backup_work(
+			run, fact_text(now, "snapshot"),
+			repository_image(&run->repository, backup, fact_text(volume, "name")));
+
+		image_catch_signals();
+		if (!base_changes(run, backup, volume, work.volume, &changes, work.reason) ||
+		    !changes_compare(&work, &changes)) {
+			exit_code = differ(run, work.path, work.volume, work.reason);
+		}
+		exit_code = backup_snapshot_remove(run, work.volume) ?: exit_code;
+	}
+	free(changes.range);
+	json_object_put(now);
+	return exit_code;
+}
+
+static int volume_compare(struct backup_run *run, const struct json_object *backup,
+			  const struct json_object *volume)
+{
+	struct image_work work =
+		backup_work(run, fact_text(volume, "snapshot"),
+			    repository_image(&run->repository, backup, fact_text(volume, "name")));
+
+	if (!base_check(run, backup, volume, work.reason)) {
+		return differ(run, work.path, work.volume, work.reason);
+	}
+	if (backup_snapshot_fault(run, backup, volume) != NULL) {
+		return checkpoint_compare(run, backup, volume);
+	}
+	return image_compare(&work) ? 0 : differ(run, work.path, work.volume, work.reason);
+}
+
+int backup_compare(struct backup_run *run, const struct json_object *backup)
+{
+	snprintf(run->group, sizeof(run->group), "%s", fact_text(backup, "group"));
+
+	int exit_code = backup_query(run);
+
+	FACT_FOR_EACH (volume, backup, "volumes") {
+		exit_code = exit_code ?: volume_compare(run, backup, volume);
+	}
+	return exit_code;
+}
