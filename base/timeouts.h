@@ -218,6 +218,7 @@
 #define VX_LINKS_POLL_MS 2000	 /* R37: between two queries of Corosync's links, while a node exports disks */
 #define VX_SIDE_REPORT_MS 1000	 /* T35: between two reports of a member, while any member cannot reach a host */
 #define VX_SIDE_SETTLE_MS 4000	 /* ... the reports stay the same for so long before the master chooses a side */
+#define VX_SIDE_WAITING_MS 10000 /* ... a write that is younger has probably begun after the failure, and waits */
 #define VX_SIDE_WRITING_MS 30000 /* ... a node counts as writing for so long after a write */
 #define VX_LINK_RETRY_MS 1000	 /* ... and is tried again at least this often */
 #define VX_HANDSHAKE_MS 3000	 /* ... each message of its handshake arrives within this time */

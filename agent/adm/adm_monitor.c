@@ -27,7 +27,8 @@ static bool volume_is_invalid(const struct resource_facts *facts, const char *na
 	const Vx__GroupInfo *group = resource_find_group(facts->groups, facts->group);
 	const Vx__Vol *vol = group != NULL ? resource_find_volume(group->config, name) : NULL;
 
-	return vol != NULL && (volume_awaits_image(vol) || (vol->link != NULL && !link_is_valid(group->config, vol->link)));
+	return vol != NULL && (volume_awaits_image(vol) ||
+			       (vol->link != NULL && !link_is_valid(group->config, vol->link)));
 }
 
 static void reads_add(const struct monitor_job *job, const struct resource_facts *facts,

@@ -157,7 +157,8 @@ static void print_opens(FILE *out, const struct resource_facts *facts)
 	for (size_t i = 0; facts->io != NULL && i < facts->io->n_open; i++) {
 		const Vx__OpenBy *open = facts->io->open[i];
 
-		if (open->yields || (facts->group != NULL && strcmp(open->group, facts->group) != 0)) {
+		if (open->yields ||
+		    (facts->group != NULL && strcmp(open->group, facts->group) != 0)) {
 			continue;
 		}
 		if (strcmp(open->how, "hold") == 0) {
@@ -312,7 +313,8 @@ static void print_invalid(FILE *out, const Vx__Config *config)
 
 	append(out, "invalid_volumes=");
 	for_each_volume (vol, config) {
-		if ((vol->link != NULL && !link_is_valid(config, vol->link)) || volume_awaits_image(vol)) {
+		if ((vol->link != NULL && !link_is_valid(config, vol->link)) ||
+		    volume_awaits_image(vol)) {
 			append(out, "%s%s", separator, vol->name);
 			separator = " ";
 		}

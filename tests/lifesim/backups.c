@@ -123,7 +123,8 @@ static void increment_check(struct image_work *work, struct image image)
 	const struct image whole = image_load(NULL, image.length);
 	const bool is_read = transfer(work, IO_READ, whole, (struct diff_range){ 0, whole.length });
 
-	for (uint32_t i = 0; is_read && snapshot != NULL && snapshot->present && i < snapshot->blocks; i++) {
+	for (uint32_t i = 0;
+	     is_read && snapshot != NULL && snapshot->present && i < snapshot->blocks; i++) {
 		const struct model_block *block = &snapshot->block[i];
 		const size_t at = (size_t)i * VX_BLOCK;
 		const bool is_known = block->known && block->maybe_count == 0 && !block->is_own;

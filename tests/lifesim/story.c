@@ -263,7 +263,8 @@ static void draw_backup(const char *node)
 		const struct model_volume *each = model.volume[i];
 
 		if (each->present && each->vol->upper_rid == 0 && each->vol->store == NULL &&
-		    each->vol->link == NULL && (volume_has_maps(each->records, each->vol) || chance(10))) {
+		    each->vol->link == NULL &&
+		    (volume_has_maps(each->records, each->vol) || chance(10))) {
 			volume = each;
 		}
 	}
@@ -275,13 +276,13 @@ static void draw_backup(const char *node)
 
 	snprintf(name, sizeof(name), "%s", volume->vol->name);
 	if (faults.pending == 0 && faults_are_calm() && chance(15)) {
-		play("try %s purpose=replaces volume=%s: vxbackup -g data -f restore /backups/%s", node,
-		     name, name);
+		play("try %s purpose=replaces volume=%s: vxbackup -g data -f restore /backups/%s",
+		     node, name, name);
 		draw_fills(node);
 	} else {
 		maybe_fault(story.fault_percent, 100 * MS);
-		play("try %s: vxbackup -g data -f make /backups/%s %s cachesize=512k increments=20", node, name,
-		     name);
+		play("try %s: vxbackup -g data -f make /backups/%s %s cachesize=512k increments=20",
+		     node, name, name);
 	}
 }
 

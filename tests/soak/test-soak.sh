@@ -9,7 +9,8 @@
 #
 #	group db:	pgbench -> PostgreSQL -> XFS -> data/db
 #	group files:	soak-writer -> ext4 with -o discard -> data/files
-# Rules: R12, R32, V9, V44, V77, V185.
+# At the end a new, empty cluster restores the backups.
+# Rules: R12, R32, V9, V44, V77, V202.
 # shellcheck disable=SC2016,SC2046,SC2086 # the nodes expand these, and lists are split on purpose
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../lab/testlib.sh"
@@ -92,8 +93,8 @@ load_fast() {	# load_fast FILE [PARAMETER=VALUE...]: loads it with half of its m
 		on a env "${@:2}" sh "$TREE/crm-examples/load-crm.sh" "$WORK/example.crm"
 }
 
-cluster_build() {
-	local examples=$TREE/crm-examples options
+group_build() {
+	local options
 
 	options="$(wc -w <<<"$NODES") --pacemaker $(story_lab_options "$(wc -w <<<"$DISKS")") --size 1024 --memory 6144 ${LOCAL:+--encrypt}"
 	if [ "$DAYS" = 1 ]; then
@@ -103,13 +104,19 @@ cluster_build() {
 		check "$LYING_DISK keeps its data under a hole" lab disk-holes $LYING_DISK lie
 	fi
 	story_conf
-	check "three-nodes is loaded" load_fast "$examples/three-nodes/three-nodes.crm"
+	check "three-nodes is loaded" load_fast "$TREE/crm-examples/three-nodes/three-nodes.crm"
 	check "the alert agent is installed" on_all \
 		install -m 755 /usr/share/pacemaker/alerts/alert_file.sh.sample /var/lib/pacemaker/alert_file.sh
 	check "alerts is loaded" load_example crm alerts AGENT=/var/lib/pacemaker/alert_file.sh RECIPIENT=$ALERTS
 	wait_for 120 "all nodes are members" all_members
 	check "the disks are set up" disks_set_up $DISKS
 	check "the group is made" on a vxdg -s ${LOCAL:+-o fss} init data $(disk_pairs a $DISKS)
+}
+
+cluster_build() {
+	local examples=$TREE/crm-examples
+
+	group_build
 	check "the volumes are made" on a sh -ec 'vxassist -g data make db 320m layout=mirror exclusive=on
 		vxassist -g data make files 64m layout=mirror exclusive=on
 		vxassist -g data make cachevol 16m layout=mirror
@@ -154,7 +161,7 @@ backups_make() {
 	check "$picked makes a backup, which is $type" output_has "\"type\": *\"$type\"" \
 		on "$picked" vxbackup -g data --json make "$BACKUPS" db files cache=pool
 	pick $NODES
-	check "$picked finds it equal to its snapshots" on "$picked" vxbackup -o compare verify "$BACKUPS"
+	check "$picked finds it equal to the volumes" on "$picked" vxbackup -o compare verify "$BACKUPS"
 }
 
 # A second server runs beside the first, without an address.
@@ -173,6 +180,17 @@ backup_restore() {
 	wait_for 30 "... which has a device" on a test -b /dev/vx/dsk/data/restored
 	check "PostgreSQL starts from it, with every row from before the backup" restored_database_is_sound
 	wait_for 30 "the volume is removed" on a vxedit -g data -rf rm restored
+}
+
+# Only the directory of the backups is left.
+disaster() {
+	check "the cluster and its disks are lost" lab down
+	group_build
+	check "the backups are restored" on a vxbackup restore "$BACKUPS" db=restored files
+	wait_for 30 "... and have devices" on a test -b /dev/vx/dsk/data/restored -a -b /dev/vx/dsk/data/files
+	check "PostgreSQL starts in the new cluster, with every row from before the backup" restored_database_is_sound
+	check "the other file system is sound" on a sh -ec 'e2fsck -E journal_only -p /dev/vx/dsk/data/files; e2fsck -fn /dev/vx/dsk/data/files'
+	wait_for 120 "both volumes are mirrored" on a sh -c 'vxstatus --json | jq -e "[.volumes[].redundancy] == [\"full\", \"full\"]"'
 }
 
 pick_disk() {	# picks a disk with data of a volume
@@ -472,3 +490,4 @@ for day in $(seq "$DAYS"); do
 	backup_restore
 	audit
 done
+disaster

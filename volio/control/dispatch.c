@@ -185,10 +185,15 @@ static void control_diff(struct iod *iod, uint64_t asker, const Vx__Ipc *request
 		control_on_diff(ask, group == NULL ? -ENOENT : -EINVAL, NULL);
 		return;
 	}
-	extents_query(group, &(struct extent_query){ diff->vol_rid, diff->base_rid, diff->first,
-						     diff->count, control_on_diff, ask,
-						     diff->for_restore,
-						     { diff->maps, diff->since, diff->len * VX_SECTOR } });
+	extents_query(group,
+		      &(struct extent_query){ diff->vol_rid,
+					      diff->base_rid,
+					      diff->first,
+					      diff->count,
+					      control_on_diff,
+					      ask,
+					      diff->for_restore,
+					      { diff->maps, diff->since, diff->len * VX_SECTOR } });
 }
 
 /* A volume that was removed has no writes to fail. */

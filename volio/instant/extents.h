@@ -21,7 +21,8 @@ struct extent_query {
 	void *ctx;
 	/* V145: only the regions that a restore from the base would first save for the volume. */
 	bool for_restore;
-	/* V202: with a generation, the question is what has changed in the snapshot's origin since. */
+	/* V202: with a generation, the question is what has changed in the snapshot's origin since.
+	 */
 	struct extent_checkpoint {
 		uint64_t maps, since;
 		uint64_t length; /* All later bytes count as changed. */

@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/model/peers.h"
 #include "base/mutant.h"
@@ -90,11 +91,14 @@ Vx__DataLinks *network_describe(const struct network *network)
 {
 	Vx__DataLinks *links = links_describe(network);
 
+	links->idle_ms = VX_SIDE_WRITING_MS;
 	for (unsigned int i = 0; i < network->env.lane_count; i++) {
 		const uint64_t written_ms = network->env.lane[i]->fss_written_us / 1000;
 
-		links->is_writing |=
-			written_ms != 0 && clock_ms() < written_ms + VX_SIDE_WRITING_MS;
+		if (written_ms != 0) {
+			links->idle_ms = (uint32_t)MIN(links->idle_ms,
+						       clock_ms() - MIN(clock_ms(), written_ms));
+		}
 	}
 	return links;
 }

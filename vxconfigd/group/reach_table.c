@@ -200,13 +200,13 @@ bool reach_misses_any(const struct reach_table *table)
 /* ---- links ---- */
 
 void reach_observe_links(struct reach_table *table, struct reach_row *row,
-			 const struct node_set *unreachable, bool is_writing, uint64_t now_ms)
+			 const struct node_set *unreachable, uint32_t idle_ms, uint64_t now_ms)
 {
 	if (!node_sets_are_equal(&row->unreachable, unreachable)) {
 		table->links_since_ms = now_ms;
 	}
 	row->unreachable = *unreachable;
-	row->is_writing = is_writing;
+	row->idle_ms = idle_ms;
 	row->links_heard_ms = now_ms;
 	if (!reach_has_cut(table)) {
 		table->side.count = table->lost_hosts.count = 0;

@@ -35,7 +35,7 @@ struct reach_row {
 	size_t count;
 
 	struct node_set unreachable;
-	bool is_writing;
+	uint32_t idle_ms;
 	uint64_t links_heard_ms; /* 0: not in this view */
 };
 
@@ -74,7 +74,7 @@ bool reach_has_any(const struct reach_table *table, const char *diskid);
 bool reach_misses_any(const struct reach_table *table);
 
 void reach_observe_links(struct reach_table *table, struct reach_row *row,
-			 const struct node_set *unreachable, bool is_writing, uint64_t now_ms);
+			 const struct node_set *unreachable, uint32_t idle_ms, uint64_t now_ms);
 /* Returns true if some member reaches some other on no link. */
 bool reach_has_cut(const struct reach_table *table);
 /* Returns true if all members have reported lately, and nothing new for VX_SIDE_SETTLE_MS. */

@@ -43,7 +43,7 @@ void side_view_get(struct configd *configd, struct side_view *out_view)
 			.name = cview_member(view, row->nodeid)->name,
 			.unreachable =
 				set_bits(table, is_self ? &access->unreachable : &row->unreachable),
-			.is_writing = row->is_writing,
+			.idle_ms = row->idle_ms,
 			.is_master = row->nodeid == view->master,
 		};
 	}

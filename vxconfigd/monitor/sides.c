@@ -158,7 +158,7 @@ static void master_act(struct configd *configd)
 
 /* ---- reports ---- */
 
-static void report_send(struct configd *configd, bool is_writing)
+static void report_send(struct configd *configd, uint32_t idle_ms)
 {
 	struct disk_access *access = disk_access_of(configd);
 	struct node_set members = { .count = 0 }, lost_hosts = { .count = 0 };
@@ -173,7 +173,7 @@ static void report_send(struct configd *configd, bool is_writing)
 	}
 	report.unreachable = access->unreachable.nodeid;
 	report.n_unreachable = access->unreachable.count;
-	report.is_writing = is_writing;
+	report.idle_ms = idle_ms;
 	report.side = members.nodeid;
 	report.n_side = members.count;
 	report.lost_host = lost_hosts.nodeid;
@@ -214,7 +214,7 @@ static void sides_on_queried(void *ctx, int error, const char *reason, const Vx_
 		return;
 	}
 	if (links != NULL && configd->cluster.open) {
-		report_send(configd, links->is_writing);
+		report_send(configd, links->idle_ms);
 	}
 	loop_timer_set(configd->loop, &configd->monitor_context->side_timer, VX_SIDE_REPORT_MS,
 		       sides_on_timer, configd);
@@ -259,7 +259,7 @@ void sides_on_report(struct configd *configd, uint32_t from, const Vx__LinkRepor
 		table->side = node_set_of(report->side, report->n_side);
 		table->lost_hosts = node_set_of(report->lost_host, report->n_lost_host);
 	}
-	reach_observe_links(table, row, &unreachable, report->is_writing, clock_ms());
+	reach_observe_links(table, row, &unreachable, report->idle_ms, clock_ms());
 	if (table->side.count > 0 && table->side.count != before.count) {
 		side_log(configd);
 	}

@@ -54,7 +54,7 @@ backup_make incremental
 check "pgbench still runs" kill -0 "$clients"
 check "the increment without a checkpoint is less than half of the full backup" on b sh -c \
 	"cd $BACKUPS; ls -l 0*/"'; test $((2 * $(stat -c %s 000002/db.qcow2))) -lt $(stat -c %s 000001/db.qcow2)'
-check "the chain equals the last snapshot" on b vxbackup -o compare verify $BACKUPS
+check "the chain equals the volume" on b vxbackup -o compare verify $BACKUPS
 check "PostgreSQL stops" server_stop
 wait "$clients" || true
 

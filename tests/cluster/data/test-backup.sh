@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # test: tier=ci lab=own seconds=32 cpu=15
 #
-# vxbackup takes a full backup when its chain is broken (V185), and no failure costs an earlier backup (V186).
+# vxbackup takes a full backup when its chain is broken (V185, V202), and no failure costs an earlier backup (V186).
+# An unfinished restore is not served (V203), a backup keeps no node (V204), and an earlier volume keeps its backups (V205).
 #
-#	a, b: both see the directory of the backups		data/one, data/two
+#	a, b: both see the directory of the backups		data/one with change maps, data/two without
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -42,8 +43,19 @@ has_mirrors() {	# has_mirrors VOLUME COUNT
 	on a vxstatus --json | jq ".volumes[] | select(.name == \"$1\") | .mirrors" | tee /dev/stderr | grep -qx "$2"
 }
 
+has_tag() {	# has_tag VOLUME NAME
+	on a vxassist -g data listtag "$1" | grep -w "$2"
+}
+
+# Prints what a restore must bring back.
+settings_of() {
+	on a vxbackup -g data --json make "$(mktemp -d -p "$WORK")" "$1" |
+		jq -cS '.volumes[0] | del(.name, .guid, .snapshot, .snapshot_id, .checkpoint, .crc32c, .image_bytes)'
+}
+
 forget_mirrors() {	# forget_mirrors BACKUP-DIRECTORY: as release 0.4.0 wrote it
-	sed -i 's/"mirrors": *[0-9]*/"mirrors": 0/' "$1/backup.json"
+	jq '.volumes[] |= (.mirrors = 0 | del(.logs, .columns, .layered, .sector_bytes, .grain_bytes))' "$1/backup.json" >"$WORK/old.json" &&
+		cp "$WORK/old.json" "$1/backup.json"
 }
 
 restore_says() {	# restore_says REGEX WORD...: it succeeds, with that on its standard error
@@ -60,11 +72,6 @@ snapshot_of() {	# snapshot_of INDEX: of the newest backup
 
 snapshots_are() {	# snapshots_are COUNT
 	[ "$(on a vxsnap -g data list | grep -c '^vxb-')" = "$1" ]
-}
-
-snapshots_were_read() {	# snapshots_were_read JQ: of the KiB
-	on a vxstat -g data --json -v | jq '[.objects[] | select(.name | startswith("vxb-")) | .read_blocks] | add / 2' |
-		tee /dev/stderr | json_is "$1"
 }
 
 # after_qemu_io COMMAND: with HOOKED as its PATH, vxbackup runs the command in the middle of an increment.
@@ -103,8 +110,10 @@ check "the first backup is full" makes a '.type == "full" and .number == 1' -g d
 check "data is added and zeroed, and the volume's last block changes" eval "scribble one 40 && scribble one 0 /dev/zero &&
 	on a dd if=/dev/urandom of=$RAW/one bs=4k seek=2049 count=1 oflag=direct conv=notrunc"
 check "another node makes an increment" makes b '.type == "incremental" and .parent == 1'
-check "... and has read little more than the 264 KiB that changed" snapshots_were_read '. >= 264 and . < 400'
-check "the old snapshots are gone" snapshots_are 2
+check "... of little more than the three grains that changed" json_is '.volumes[0].image_bytes < 1100000' <"$WORK/last"
+check "only the volume without maps keeps a snapshot" snapshots_are 1
+check "... so the other one takes discards" on a blkdiscard -f -o 4m -l 1m /dev/vx/dsk/data/one
+check "the backup still equals the volumes, apart from what has changed" on b vxbackup -o compare verify "$BACKUPS"
 check "the first backup is restored" restores 1
 check "... with its mirrors" has_mirrors copy 2
 check "... and the second" restores 2
@@ -124,7 +133,8 @@ check "a second backup is refused" fails_with 'another vxbackup' b vxbackup make
 check "... and a timer leaves it to the first" output_has 'another vxbackup' on b vxbackup make "$BACKUPS" age=0
 lab kill a vxbackup TERM
 check "a signal ends the backup" not wait $stalled
-check "... which cleans up" eval "snapshots_are 2 && test ! -e $BACKUPS/vxbackup.partial"
+check "... which cleans up" eval "snapshots_are 1 && test ! -e $BACKUPS/vxbackup.partial"
+check "... and records the failure" has_tag one vxbackup_failed
 after_qemu_io "dd if=/dev/zero of=\$(ls $RAW/vxb-*-3-1) bs=4k count=1 conv=notrunc,fsync status=none"
 check "a write to the new snapshot fails the backup" fails_with 'its snapshot was written to' a env "$HOOKED" vxbackup make "$BACKUPS"
 check "a small file system gets a copy of the directory" on a sh -ec "mount -t tmpfs -o size=4m small /mnt; cp -a $BACKUPS/. /mnt
@@ -132,6 +142,10 @@ check "a small file system gets a copy of the directory" on a sh -ec "mount -t t
 check "an increment does not fit there" fails_with 'No space left' a vxbackup make /mnt
 check "... nor does a full backup" fails_with 'No space left' a vxbackup -o full make /mnt
 check "its chain is still good" on a vxbackup -o compare verify /mnt
+after_qemu_io "{ (echo read 0 512; sleep 3) | /usr/bin/qemu-io -r -f raw nbd+unix:///data/\$(basename $RAW/vxb-*-3-1)?socket=/run/vxha/nbd.sock >/dev/null 2>&1 &
+	until ss -Hx | grep -q nbd.sock; do sleep 0.1; done; sleep 0.5; vxdg -g data set activation=off && touch $WORK/off; }"
+check "a backup does not keep its node from giving the group up" fails_with 'not activated' b env "$HOOKED" vxbackup make "$BACKUPS"
+check "... and removes its snapshots all the same" eval "test -e $WORK/off && snapshots_are 1 && on b vxdg -g data set activation=sw"
 backup_stalls b
 check "node b loses power" lab crash b
 wait $stalled || true
@@ -139,18 +153,19 @@ wait_for 60 "node a goes on" settled 1 a
 check "the earlier backups are good" states_are '1:good 2:good'
 check "the next backup is still an increment" makes a '.number == 3 and .parent == 2'
 check "... and has the data" restores 3
-check "what node b has left is gone" snapshots_are 2
+check "what node b has left is gone" snapshots_are 1
+check "... and so is the failure" not has_tag one vxbackup_failed
 
 echo "# broken chains, and the rotation"
 check "a chain ends after two increments" makes_full 'all its increments'
 check "the last snapshot is written" scribble "$(snapshot_of 1)" 5
 check "the next backup is full" makes_full 'of two was written to'
 check "the first chain stays while one of its backups is kept" states_are '1:good 2:good 3:good 4:good 5:good'
-check "the last snapshot is refreshed" eval "scribble one 60 && on a vxsnap -g data refresh $(snapshot_of 0)"
-check "the next backup is full" makes_full 'of one was refreshed'
+check "the last snapshot is refreshed" eval "scribble one 60 && on a vxsnap -g data refresh $(snapshot_of 1)"
+check "the next backup is full" makes_full 'of two was refreshed'
 check "the first chain is removed" states_are '4:good 5:good 6:good'
-check "the last snapshot is removed" on a vxedit -g data -rf rm "$(snapshot_of 0)"
-check "the next backup is full" makes_full 'of one is gone'
+check "the last snapshot is removed" on a vxedit -g data -rf rm "$(snapshot_of 1)"
+check "the next backup is full" makes_full 'of two is gone'
 check "the volume grows" eval 'on a vxassist -g data growby one 1m && scribble one 135 && on a vxedit -g data -rf rm copy'
 check "that needs no full backup" makes a '.number == 8 and .parent == 7'
 check "... and is restored" restores 8
@@ -199,3 +214,33 @@ check "a volume that exists keeps its mirrors, without a warning" restore_knows_
 check "an increment on that backup records them" makes a '.parent == 1 and [.volumes[].mirrors] == [2, 3, 1]'
 check "... which the warning for the old backup then uses" restore_says 'backup 2 records 3.* nmirror=2 ' \
 	-n restore "$BACKUPS" backup=1 three=older
+
+echo "# from the directory alone"
+BACKUPS=$WORK/with-a-hyphen
+mkdir "$BACKUPS"
+check "a volume has all kinds of settings" on a sh -ec 'vxassist -g data make rich 4m layout=mirror-stripe ncol=2 stripeunit=32k \
+	logtype=drl nlog=2 regionsize=64k sectorsize=4096 usetype=gen "comment=for the shop" tag=owner=me,plain user=nobody init=zero
+	vxvol -g data set checksums=on rich; vxvol -g data rdpol round rich'
+check "it gets data" scribble rich 2
+check "its first backup names the timer" output_has "'vxha-backup@.*-with.x2da.x2dhyphen.timer'" on a vxbackup -g data make "$BACKUPS" rich keep=1
+settings=$(settings_of rich) data=$(sum_of rich)
+check "the volume is lost, and made again" on a sh -ec 'vxedit -g data -rf rm rich; vxassist -g data make rich 8m'
+check "the nightly job refuses the empty one" fails_with 'an earlier data/rich' a vxbackup make "$BACKUPS"
+check "with -f it keeps the earlier backup" restore_says 'keeps the backups of an earlier' -f make "$BACKUPS"
+check "... beside the new one" states_are '1:good 2:good'
+check "a restore into it names the other sectors" restore_says 'sectors of 4096 bytes' -nf restore "$BACKUPS" backup=1
+check "the empty one goes" on a vxedit -g data -rf rm rich
+printf '#!/bin/sh\n/usr/bin/qemu-img "$@"; exit 1\n' >"$WORK/bin/qemu-img"
+chmod +x "$WORK/bin/qemu-img"
+check "a restore fails" fails_with 'only partly restored' a env "$HOOKED" vxbackup restore "$BACKUPS" backup=1
+check "nobody reads that volume" on a sh -c "! head -c 512 $RAW/rich && test ! -e /dev/vx/dsk/data/rich &&
+	qemu-io -r -f raw -c 'read 0 4096' 'nbd+unix:///data/rich?socket=/run/vxha/nbd.sock' 2>&1 | grep 'not permitted'"
+check "... or backs it up" fails_with 'only partly restored' a vxbackup make "$BACKUPS"
+check "the same command finishes it" on a vxbackup restore "$BACKUPS" backup=1
+check_is "... with the data" "$data" "$(sum_of rich)"
+wait_for 10 "... a block device" on a test -b /dev/vx/dsk/data/rich
+check_is "... and all settings" "$settings" "$(settings_of rich)"
+check "the nightly job takes the restored volume" makes a '.number == 3 and .removed == []'
+check "the earlier backups go on request" eval "on a vxbackup -f prune $BACKUPS && states_are 3:good"
+check "two disks are reserved" on a vxedit -g data set reserve=on d3 d4
+check "a dry run says that the stripe does not fit" restore_says 'lacks the disks for layout=mirror-stripe' -n restore "$BACKUPS" rich=poor

@@ -60,6 +60,7 @@ check "a volume on all hosts gets random bytes" on a sh -ec "vxassist -g data ma
 	dd if=$WORK/fixed of=$FIXED bs=1M oflag=direct conv=notrunc,nocreat"
 wait_for 60 "all nodes have the devices" devices_there
 wait_for 90 "all volumes are redundant" all_are_redundant
+check "the old vxbackup makes a backup" on a sh -ec "mkdir $WORK/backups; vxbackup -g data make $WORK/backups ab"
 stampers_start $NODES
 stampers_write $NODES
 
@@ -83,6 +84,9 @@ done
 for node in $NODES; do
 	check "every acknowledged write is there, seen from $node" data_is_whole "$node"
 done
+check "the new vxbackup goes on with an increment" output_has 'is an increment' on b vxbackup make "$WORK/backups"
+check "... and keeps no snapshot" not output_has vxb- on b vxprint -g data
+check "... and the chain equals the volume" on c vxbackup -o compare verify "$WORK/backups"
 for volume in $VOLUMES fixed; do
 	check "the mirrors of $volume are equal on the disks" on a "$TREE/tests/tools/plexcmp" data $volume
 done

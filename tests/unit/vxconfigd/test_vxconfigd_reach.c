@@ -54,10 +54,10 @@ START_TEST(a_side_needs_fresh_reports_that_have_stayed_the_same)
 {
 	const uint64_t later_ms = 1 + VX_SIDE_SETTLE_MS;
 
-	reach_observe_links(&table, reach_row(&table, 2), &first, false, 1);
-	reach_observe_links(&table, reach_row(&table, 1), &none, false, later_ms - 1);
+	reach_observe_links(&table, reach_row(&table, 2), &first, 0, 1);
+	reach_observe_links(&table, reach_row(&table, 1), &none, 0, later_ms - 1);
 	ck_assert(reach_has_cut(&table) && !reach_links_are_settled(&table, later_ms));
-	reach_observe_links(&table, reach_row(&table, 2), &first, false, later_ms - 1);
+	reach_observe_links(&table, reach_row(&table, 2), &first, 0, later_ms - 1);
 	ck_assert(!reach_links_are_settled(&table, later_ms - 1));
 	ck_assert(reach_links_are_settled(&table, later_ms));
 	table.side = first;

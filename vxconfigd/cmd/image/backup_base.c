@@ -24,7 +24,8 @@ const char *base_tag_name(const struct backup_run *run)
 	return name;
 }
 
-/* After a rollback of the disks, a group gives the same generation out again, but at another time. */
+/* After a rollback of the disks, a group gives the same generation out again, but at another time.
+ */
 static struct tag_value tag_value_of(const struct json_object *backup,
 				     const struct checkpoint *checkpoint)
 {

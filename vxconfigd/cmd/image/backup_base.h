@@ -10,7 +10,8 @@
 
 #define BASE_RESTORED "restored" /* the value of the job's tag after a restore */
 
-/* Returns the name of the tag that ties a volume to this directory. It lasts until the next call. */
+/* Returns the name of the tag that ties a volume to this directory. It lasts until the next call.
+ */
 const char *base_tag_name(const struct backup_run *run);
 /* Adds the checkpoint of the volume's new snapshot to its description, if it has one. */
 void base_describe(const struct backup_run *run, struct json_object *volume);

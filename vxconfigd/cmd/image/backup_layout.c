@@ -83,7 +83,8 @@ static const char *read_policy_word(const Vx__Vol *vol)
 	}
 }
 
-void backup_layout_describe(const Vx__Config *config, const Vx__Vol *vol, struct json_object *volume)
+void backup_layout_describe(const Vx__Config *config, const Vx__Vol *vol,
+			    struct json_object *volume)
 {
 	const Vx__Geometry geometry = volume_geometry(config, vol);
 
@@ -202,7 +203,8 @@ static int target_run(const struct target *target, const struct wishes *wishes, 
 				  "it cannot be made; make it with vxassist, and restore with -f");
 }
 
-int backup_layout_check(const struct backup_run *run, const struct json_object *volume, const char *target)
+int backup_layout_check(const struct backup_run *run, const struct json_object *volume,
+			const char *target)
 {
 	const struct target plain = { .run = run, .volume = volume, .name = target };
 
@@ -286,8 +288,10 @@ static void mirrors_ask(struct target *target)
 static void sectors_warn(const struct backup_run *run, const char *name, int64_t bytes)
 {
 	warn(run, name,
-	     "it may not get the original's sectors of %" PRId64 " bytes. A file system with smaller "
-	     "blocks or a partition table then cannot be used; restore onto disks with such sectors",
+	     "it may not get the original's sectors of %" PRId64
+	     " bytes. A file system with smaller "
+	     "blocks or a partition table then cannot be used; restore onto disks with such "
+	     "sectors",
 	     bytes);
 }
 
@@ -391,7 +395,7 @@ static void settings_apply(const struct target *target)
 }
 
 int backup_layout_make(const struct backup_run *run, const struct json_object *backup,
-		const struct json_object *volume, const char *target)
+		       const struct json_object *volume, const char *target)
 {
 	struct target made = { .run = run, .backup = backup, .volume = volume, .name = target };
 
@@ -413,7 +417,7 @@ int backup_layout_make(const struct backup_run *run, const struct json_object *b
 }
 
 void backup_layout_compare(const struct backup_run *run, const struct json_object *volume,
-		    const Vx__Vol *vol)
+			   const Vx__Vol *vol)
 {
 	const int64_t sector_bytes = fact_number(volume, "sector_bytes");
 

@@ -143,7 +143,8 @@ static bool volume_is_other(const struct json_object *backup, const char *name,
 	const struct json_object *volume = backup_volume(backup, name);
 
 	return volume != NULL && (!fact_is(backup, "group_id", group_id) ||
-				  (guid[0] != '\0' && !fact_is(volume, "guid", "") && !fact_is(volume, "guid", guid)));
+				  (guid[0] != '\0' && !fact_is(volume, "guid", "") &&
+				   !fact_is(volume, "guid", guid)));
 }
 
 static int job_check_volumes(const struct backup_run *run)
@@ -178,8 +179,9 @@ static bool backup_is_of_others(const struct json_object *backup, const struct j
 	bool is_of_others = !fact_is(backup, "group_id", fact_text(newest, "group_id"));
 
 	FACT_FOR_EACH (volume, newest, "volumes") {
-		is_of_others |= volume_is_other(backup, fact_text(volume, "name"),
-						fact_text(newest, "group_id"), fact_text(volume, "guid"));
+		is_of_others |=
+			volume_is_other(backup, fact_text(volume, "name"),
+					fact_text(newest, "group_id"), fact_text(volume, "guid"));
 	}
 	return is_of_others;
 }
@@ -269,7 +271,8 @@ static void snapshots_remove(struct backup_run *run, const struct json_object *k
 			!volume_is_cached(vol) || strncmp(vol->name, prefix, strlen(prefix)) != 0;
 
 		FACT_FOR_EACH (volume, kept, "volumes") {
-			is_kept |= fact_is(volume, "snapshot", vol->name) && !base_has_checkpoint(run, kept, volume);
+			is_kept |= fact_is(volume, "snapshot", vol->name) &&
+				   !base_has_checkpoint(run, kept, volume);
 		}
 		if (!is_kept && backup_snapshot_remove(run, vol->name) != 0) {
 			(void)complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_SNAPSHOT_STAYS,
@@ -394,8 +397,9 @@ static int volume_copy(struct backup_run *run, const struct json_object *backup,
 	snprintf(title, sizeof(title), "%s: copy", name);
 	work.title = title;
 
-	bool is_done = image_create(&work) && (parent != 0 ? image_write_changes(&work, changes, parent_path)
-				   : image_write_full(&work));
+	bool is_done = image_create(&work) &&
+		       (parent != 0 ? image_write_changes(&work, changes, parent_path)
+				    : image_write_full(&work));
 
 	snprintf(title, sizeof(title), "%s: checksum", name);
 	is_done = is_done && image_seal(&work, &sum);
@@ -462,7 +466,8 @@ static void volumes_tag_failure(struct backup_run *run)
 	snprintf(time, sizeof(time), "%" PRIu64, clock_wall_ms() / 1000);
 	FACT_FOR_EACH (volume, backup_query_quietly(run) ? run->repository.job : NULL, "volumes") {
 		if (reply_volume(run->reply, fact_text(volume, "name")) != NULL) {
-			(void)backup_tag_set(run, fact_text(volume, "name"), VOLUME_TAG_FAILED, time);
+			(void)backup_tag_set(run, fact_text(volume, "name"), VOLUME_TAG_FAILED,
+					     time);
 		}
 	}
 }
@@ -494,7 +499,8 @@ static int backup_write(struct backup_run *run, struct json_object *backup,
 			const struct json_object *base)
 {
 	struct repository *repository = &run->repository;
-	int exit_code = repository_begin(repository) ?: (run->is_new_job ? repository_save_job(repository) : 0);
+	int exit_code = repository_begin(repository)
+				?: (run->is_new_job ? repository_save_job(repository) : 0);
 
 	if (exit_code != 0) {
 		return exit_code;

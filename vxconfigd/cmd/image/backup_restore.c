@@ -153,7 +153,8 @@ static int images_check(struct backup_run *run, const struct json_object *plan,
 static int target_mark(const struct backup_run *run, const struct json_object *backup,
 		       const Vx__Vol *vol)
 {
-	int exit_code = backup_tag_set(run, vol->name, VOLUME_TAG_RESTORING, fact_text(backup, "number"));
+	int exit_code =
+		backup_tag_set(run, vol->name, VOLUME_TAG_RESTORING, fact_text(backup, "number"));
 
 	if (exit_code != 0) {
 		(void)refuse(run, vol->name, "the configuration cannot record the restore");
@@ -189,7 +190,8 @@ static void targets_unmark(const struct backup_run *run, const struct json_objec
 			   size_t count)
 {
 	for (size_t i = 0; i < count && !run->is_dry; i++) {
-		const Vx__Vol *vol = reply_volume(run->reply, fact_text(fact_item(plan, "volumes", i), "target"));
+		const Vx__Vol *vol = reply_volume(
+			run->reply, fact_text(fact_item(plan, "volumes", i), "target"));
 
 		if (vol != NULL && !volume_awaits_image(vol)) {
 			(void)backup_tag_remove(run, vol->name, VOLUME_TAG_RESTORING);

@@ -173,7 +173,7 @@ const char *backup_snapshot_fault(struct backup_run *run, const struct json_obje
 /* The list of changes is exact for two snapshots in one cache (V140), so a snapshot joins its base.
  */
 void backup_snapshot_add(const struct backup_run *run, struct words *words,
-		      const struct json_object *volume, const struct json_object *base)
+			 const struct json_object *volume, const struct json_object *base)
 {
 	const char *name = fact_text(volume, "name"),
 		   *setting = fact_text(run->repository.job, "cache");

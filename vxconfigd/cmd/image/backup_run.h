@@ -31,7 +31,8 @@ struct words {
 int backup_make(struct backup_run *run);
 int backup_prune(struct backup_run *run);
 int backup_restore(struct backup_run *run);
-/* Compares the images of a backup with the data that the volumes had then, as far as they have it. */
+/* Compares the images of a backup with the data that the volumes had then, as far as they have it.
+ */
 int backup_compare(struct backup_run *run, const struct json_object *backup);
 /* Says why "make" with age= does nothing, and returns 0. */
 int backup_skip(const struct backup_run *run, const char *reason);

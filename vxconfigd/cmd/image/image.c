@@ -268,15 +268,15 @@ bool image_write_changes(struct image_work *work, const struct diff_ranges *chan
 			 const char *parent)
 {
 	const struct uri uri = export_uri(work);
-	struct qemu rebase = { .argv = ARGV("qemu-img", "rebase", "-u", "-f", "qcow2", "-F", "qcow2",
-					    "-b", parent, work->path),
+	struct qemu rebase = { .argv = ARGV("qemu-img", "rebase", "-u", "-f", "qcow2", "-F",
+					    "qcow2", "-b", parent, work->path),
 			       .input = SPAWN_NULL };
 
 	/* The status of the rebase does not cover its last flush. */
 	return qemu_run(work, ARGV("qemu-img", "create", "-q", "-f", "qcow2", "-F", "raw", "-b",
 				   uri.text, work->path)) &&
-	       changes_copy(work, changes) &&
-	       qemu_run_with(work, &rebase) && (rebase.complaint[0] == '\0' || fail(work, rebase.complaint));
+	       changes_copy(work, changes) && qemu_run_with(work, &rebase) &&
+	       (rebase.complaint[0] == '\0' || fail(work, rebase.complaint));
 }
 
 /* Without -t writeback, qemu-img would send no flush. */

@@ -8,6 +8,7 @@
 #include "base/model/availability.h"
 #include "base/model/volume.h"
 #include "base/mutant.h"
+#include "base/timeouts.h"
 
 /* The criteria of T35, the weightiest first. More is better. */
 enum {
@@ -15,6 +16,7 @@ enum {
 	RANK_VOLUMES,
 	RANK_MEMBERS,
 	RANK_BEFORE,
+	RANK_WAITERS,
 	RANK_WRITERS,
 	RANK_MASTER,
 	RANK_COUNT
@@ -86,8 +88,12 @@ static void side_rank(const struct side_facts *facts, struct side side,
 	for (size_t i = 0; i < facts->count; i++) {
 		if ((side.members >> i & 1) != 0) {
 			out_rank[RANK_MEMBERS]++;
-			out_rank[RANK_WRITERS] +=
-				facts->member[i].is_writing && !LIFE_MUTANT(T35_WRITER);
+			if (!LIFE_MUTANT(T35_WRITER)) {
+				out_rank[RANK_WAITERS] +=
+					facts->member[i].idle_ms < VX_SIDE_WAITING_MS;
+				out_rank[RANK_WRITERS] +=
+					facts->member[i].idle_ms < VX_SIDE_WRITING_MS;
+			}
 			out_rank[RANK_MASTER] += facts->member[i].is_master;
 		}
 	}

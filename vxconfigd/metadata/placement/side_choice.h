@@ -15,7 +15,8 @@ struct side_facts {
 	struct side_member {
 		const char *name;
 		uint32_t unreachable;
-		bool is_writing, is_master;
+		uint32_t idle_ms; /* since the last write of an application */
+		bool is_master;
 	} member[VX_NODES_MAX];
 	size_t count;
 	/* Returns true for a disk that no member can access. */

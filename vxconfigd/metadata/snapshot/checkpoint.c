@@ -70,8 +70,10 @@ const char *checkpoint_format(const struct checkpoint *checkpoint, char *out_tex
 
 bool checkpoint_parse(const char *text, struct checkpoint *out)
 {
-	uint64_t *const field[] = { &out->rid,	   &out->maps,	   &out->generation,	  &out->len,
-				    &out->shrinks, &out->restored, &out->snapshot_time_s, &out->written_in };
+	uint64_t *const field[] = {
+		&out->rid,     &out->maps,     &out->generation,      &out->len,
+		&out->shrinks, &out->restored, &out->snapshot_time_s, &out->written_in
+	};
 	char again[CHECKPOINT_TEXT_SIZE];
 	const char *rest = text + strcspn(text, ":");
 
