@@ -224,7 +224,7 @@ check "a volume has all kinds of settings" on a sh -ec 'vxassist -g data make ri
 check "it gets data" scribble rich 2
 check "its first backup names the timer" output_has "'vxha-backup@.*-with.x2da.x2dhyphen.timer'" on a vxbackup -g data make "$BACKUPS" rich keep=1
 settings=$(settings_of rich) data=$(sum_of rich)
-check "the volume is lost, and made again" on a sh -ec 'vxedit -g data -rf rm rich; vxassist -g data make rich 8m'
+check "the volume is lost, and made again" on a sh -ec 'vxedit -g data -rf rm rich; vxassist -g data make rich 8m layout=mirror logtype=drl'
 check "the nightly job refuses the empty one" fails_with 'an earlier data/rich' a vxbackup make "$BACKUPS"
 check "with -f it keeps the earlier backup" restore_says 'keeps the backups of an earlier' -f make "$BACKUPS"
 check "... beside the new one" states_are '1:good 2:good'
