@@ -36,6 +36,7 @@
 	X(MAP_LIMITS, 26, SPACE_PROTOCOL, "a limit to what the change maps vouch for") \
 	X(MEND, 24, PROTOCOL_LOW, NULL) \
 	X(MIRROR_RULE, 24, SPACE_PROTOCOL, "mirror=") \
+	X(MOVE_RENAMES, 27, SPACE_PROTOCOL, "a move that renames plexes or subdisks") \
 	X(MOVES, 24, SPACE_PROTOCOL, "a move of subdisks") \
 	X(NEW_IDENTITY, 24, IMPORT_PROTOCOL, NULL) \
 	X(PASSING_DEPORT, 24, PRIVATE_PROTOCOL, "a deport with -n or -h") \

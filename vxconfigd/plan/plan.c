@@ -206,7 +206,9 @@ static int plan_finish(struct plan_work *work)
 		return plan_say(work, INTERNAL, reason);
 	}
 
-	const char *clash = work->after->staged != NULL ? staged_records_find_clash(work->after->staged, work->after) : NULL;
+	const Vx__Config *staged = work->after->staged;
+	const bool renames = work->env->protocol >= feature_protocol(FEATURE_MOVE_RENAMES);
+	const char *clash = staged != NULL ? staged_records_find_clash(staged, work->after, renames) : NULL;
 
 	if (clash != NULL && plan->kind == VX__TXN_KIND__TXN_CHANGE) { /* T26 */
 		return plan_say(work, NAME_EXISTS, clash, plan_group_name(work));

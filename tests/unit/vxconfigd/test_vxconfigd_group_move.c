@@ -199,6 +199,25 @@ START_TEST(what_cannot_end_is_refused_before_it_begins)
 }
 END_TEST
 
+/* T26 */
+START_TEST(only_generated_names_are_replaced)
+{
+	other_init();
+	sample_do(other, "vxedit -g other rename y-01 w-01");
+	sample_do(other, "vxedit -g other rename e1-01 d4-01");
+	ck_assert_uint_eq(begin(data, other, "vxdg join data other"), 0);
+	ck_assert_uint_eq(reply->n_line, 2);
+	ck_assert_ptr_nonnull(strstr(reply->line[0], "the one of w is renamed to w-02"));
+	ck_assert_ptr_nonnull(strstr(reply->line[1], "the one of d4 is renamed to d4-03"));
+	data->env.protocol = 26;
+	ck_assert_uint_eq(begin(data, other, "vxdg join data other"), MSG_GROUP_MOVE_NAME);
+	data->env.protocol = 27;
+	data_do("vxedit -g data rename w-01 chosen");
+	sample_do(other, "vxedit -g other rename w-01 chosen");
+	ck_assert_uint_eq(begin(data, other, "vxdg join data other"), MSG_GROUP_MOVE_NAME);
+}
+END_TEST
+
 START_TEST(a_stopped_volume_stays_stopped)
 {
 	data_do("vxvol -g data stop w");
@@ -438,6 +457,7 @@ int main(void)
 	tcase_add_checked_fixture(all, setup, teardown);
 	tcase_add_test(all, only_whole_disks_and_volumes_move);
 	tcase_add_test(all, what_cannot_end_is_refused_before_it_begins);
+	tcase_add_test(all, only_generated_names_are_replaced);
 	tcase_add_test(all, a_stopped_volume_stays_stopped);
 	tcase_add_test(all, logs_and_trusted_maps_survive_two_moves);
 	tcase_add_test(all, distrusted_maps_end);

@@ -133,8 +133,24 @@ static size_t record_count(const Vx__Config *config)
 	return config->n_dm + config->n_vol + config->n_plex + config->n_sd;
 }
 
+/* vxha gives names such as vol1-02 to plexes and subdisks. */
+static bool name_is_generated(const char *name)
+{
+	const char *dash = strrchr(name, '-');
+
+	return dash != NULL && strlen(dash + 1) >= 2 &&
+	       dash[1 + strspn(dash + 1, "0123456789")] == '\0';
+}
+
+static bool name_is_replaceable(const Vx__Config *staged, const char *name)
+{
+	return name_is_generated(name) &&
+	       (config_plex(staged, name) != NULL || config_sd(staged, name) != NULL);
+}
+
 /* Names are unique within each of the two, so a duplicate is one that they share. */
-const char *staged_records_find_clash(const Vx__Config *staged, const Vx__Config *config)
+const char *staged_records_find_clash(const Vx__Config *staged, const Vx__Config *config,
+				      bool renames)
 {
 	const char **name = (const char **)record_alloc(
 		2 * (record_count(staged) + record_count(config)) + 1, sizeof(*name));
@@ -143,7 +159,10 @@ const char *staged_records_find_clash(const Vx__Config *staged, const Vx__Config
 
 	qsort((void *)name, count, sizeof(*name), name_compare);
 	for (size_t i = 1; i < count && clash == NULL; i++) {
-		clash = strcmp(name[i - 1], name[i]) == 0 ? name[i] : NULL;
+		if (strcmp(name[i - 1], name[i]) == 0 &&
+		    !(renames && name_is_replaceable(staged, name[i]))) {
+			clash = name[i];
+		}
 	}
 	free((void *)name);
 	return clash;

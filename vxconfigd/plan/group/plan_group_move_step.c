@@ -238,12 +238,52 @@ static int missing_disks_remove(struct step_work *job, const Vx__Config *staged)
 	return error;
 }
 
+static void record_rename(struct plan_work *work, char **name, const char *base)
+{
+	char next[VX_NAME_MAX + 1];
+
+	plan_next_name(work->after, base, next);
+	plan_warn(work, "disk group %s has a %s already, so the one of %s is renamed to %s",
+		  plan_group_name(work), *name, base, next);
+	proto_string_set(name, next);
+}
+
+/* T26: an arriving plex or subdisk whose name is taken is named after its volume or disk. */
+static void arrivals_rename(struct plan_work *work, size_t first_plex, size_t first_sd)
+{
+	Vx__Config *after = work->after;
+
+	for (size_t i = first_plex; i < after->n_plex; i++) {
+		Vx__Plex *plex = after->plex[i];
+
+		if (!config_name_used(work->before, plex->name)) {
+			continue;
+		}
+
+		Vx__Vol *vol = config_vol_rid(after, plex->vol_rid);
+		const bool is_preferred = vol != NULL && strcmp(vol->prefer_plex, plex->name) == 0;
+
+		record_rename(work, &plex->name, vol != NULL ? vol->name : work->before->dg->name);
+		if (is_preferred) {
+			proto_string_set(&vol->prefer_plex, plex->name);
+		}
+	}
+	for (size_t i = first_sd; i < after->n_sd; i++) {
+		Vx__Sd *sd = after->sd[i];
+
+		if (config_name_used(work->before, sd->name)) {
+			record_rename(work, &sd->name, config_dm_rid(after, sd->dm_rid)->name);
+		}
+	}
+}
+
 static int records_unpack(struct step_work *job, const Vx__Config *staged, bool takes_labels)
 {
 	struct plan_work *work = &job->work;
 	const Vx__GroupMove *move = job->step->move;
-	const char *clash = staged_records_find_clash(staged, work->after);
+	const char *clash = staged_records_find_clash(staged, work->after, true);
 	size_t first = work->after->n_vol;
+	const size_t first_plex = work->after->n_plex, first_sd = work->after->n_sd;
 
 	if (clash != NULL) {
 		return plan_say(work, GROUP_MOVE_NAME, clash, move->source, move->target,
@@ -257,6 +297,7 @@ static int records_unpack(struct step_work *job, const Vx__Config *staged, bool 
 	}
 	disks_add(job, staged);
 	staged_records_unpack(staged, work->after);
+	arrivals_rename(work, first_plex, first_sd);
 	for (size_t i = first; i < work->after->n_vol; i++) {
 		Vx__Config older = *work->after;
 
