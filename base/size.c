@@ -5,6 +5,7 @@
 #include <ctype.h>
 #include <errno.h>
 #include <stdbool.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -86,4 +87,29 @@ int size_parse(const char *text, uint64_t *out_sectors)
 	}
 	*out_sectors = added - subtracted;
 	return 0;
+}
+
+struct size_text size_format(uint64_t sectors)
+{
+	static const char prefix[] = "KMGTPE";
+	double value = (double)sectors * VX_SECTOR / 1024;
+	struct size_text size;
+	size_t unit = 0;
+
+	while (value >= 1024 && prefix[unit + 1] != '\0') {
+		value /= 1024;
+		unit++;
+	}
+	snprintf(size.text, sizeof(size.text), "%.*f %ciB", value > (double)(uint64_t)value ? 2 : 0,
+		 value, prefix[unit]);
+	return size;
+}
+
+struct size_text size_format_exact(uint64_t sectors)
+{
+	struct size_text size;
+
+	snprintf(size.text, sizeof(size.text), "%llu sectors (%.20s)", (unsigned long long)sectors,
+		 size_format(sectors).text);
+	return size;
 }

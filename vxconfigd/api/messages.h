@@ -45,7 +45,7 @@
 	X(GROUP_EXISTS, 1001, EXISTS, "Disk group %s: creation failed: a disk group of that name exists") \
 	X(GROUP_UNKNOWN, 1002, NOGROUP, "Disk group %s: no such disk group is imported here") \
 	X(GROUP_OWNED, 1006, OWNER, \
-	  "Disk group %s: import failed: it is owned by %s (if that owner is off, -C takes the group over)") \
+	  "Disk group %s: import failed: it is owned by %s (%s)") \
 	X(GROUP_TWICE, 1007, EXISTS, "Disk group %s: import failed: disks of two groups have that name (%s, %s); " \
 				     "import one by its id (vxdg -s [-n NEW-NAME] import ID)") \
 	X(GROUP_NOT_FOUND, 1008, NOGROUP, "Disk group %s: import failed: node %s sees no disk of it") \
@@ -74,8 +74,8 @@
 	  "(vxplex -g %s -o rm dis %s removes the plex; -f gives up its data)") \
 	X(DISK_REMOVED, 1273, INVAL, "Disk %s: is removed and has no device (vxdg -g %s -k adddisk %s=DEVICE)") \
 	X(DISK_PRESENT, 1274, BUSY, "Disk %s: is still accessible, as device %s of node %s (first: vxdg -g %s -k rmdisk %s)") \
-	X(DISK_TOO_SMALL, 1275, NOSPACE, "Device %s: has %llu sectors for data, and the subdisks of disk %s need %llu") \
-	X(DISK_CUT, 1276, ASSOC, "Disk %s: cannot shrink below %llu sectors, where subdisk %s ends (vxevac moves it away)") \
+	X(DISK_TOO_SMALL, 1275, NOSPACE, "Device %s: has %s for data, and the subdisks of disk %s need %s") \
+	X(DISK_CUT, 1276, ASSOC, "Disk %s: cannot shrink below %s, where subdisk %s ends (vxevac moves it away)") \
 	X(DISK_NOT_RESIZED, 1277, INVAL, "Disk %s: was not resized: %s") \
 	X(LABEL_NOT_RESTORED, 1278, INVAL, "Disk %s: its label was not restored: %s") \
 	X(LABEL_LOST, 1279, BUSY, "Device %s: has lost its label, and was a disk of disk group %s (vxdisk flush %s restores " \
@@ -88,7 +88,7 @@
 	X(DISK_FAILING, 1015, DISKIO, "Device %s on node %s: label cannot be read (status %s)") \
 	X(DISK_UNREACHABLE, 1013, NODISK, "Disk group %s: node %s does not see disk %s (%s): %s") \
 	X(SIZE_INVALID, 1020, SYNTAX, "%s: not a size (examples: 200m, 5g, 4096s; without a unit: sectors)") \
-	X(NO_SPACE, 1021, NOSPACE, "Disk group %s: cannot allocate space for %llu sectors: %s") \
+	X(NO_SPACE, 1021, NOSPACE, "Disk group %s: cannot allocate space for %s: %s") \
 	X(ATTR_UNKNOWN, 1022, SYNTAX, "%s: unknown attribute (known: %s)") \
 	X(ATTR_INVALID, 1023, SYNTAX, "%s=%s: invalid value: %s") \
 	X(VERB_UNKNOWN, 1024, USAGE, "%s: unknown operation (%s)") \
@@ -141,7 +141,7 @@
 	  "disk is back. Keep the detached plexes: if the disk is permanently lost, they hold the only remaining " \
 	  "data (vxmend(8))") \
 	X(VOLUME_STOP_FIRST, 1076, STARTED, "Volume %s: is started (first: vxvol -g %s stop %s)") \
-	X(GROUP_IMPORTED, 1063, EXISTS, "Disk group %s: import failed: it is imported already") \
+	X(GROUP_IMPORTED, 1063, EXISTS, "Disk group %s: import failed: it is imported already%s") \
 	X(PLEX_LOCAL, 1087, LOCAL, "Disk group %s: not detached (diskdetpolicy=local): node %s %s") \
 	X(TWICE, 1064, USAGE, "%s: is given twice") \
 	X(RECORD_UNKNOWN, 1067, NOTFOUND, "%s: not found in any imported disk group") \
@@ -172,11 +172,11 @@
 	X(PLEX_IN_USE, 1091, ASSOC, "Plex %s: belongs to volume %s") \
 	X(PLEX_IS_LOG, 1092, INVAL, "Plex %s: is a log, holds no data") \
 	X(PLEX_FEW, 1083, LAST, "Volume %s: has too few %s that can be removed%s") \
-	X(RESIZE_LEN, 1084, INVAL, "Volume %s: is %llu sectors long: %s needs %s than that") \
+	X(RESIZE_LEN, 1084, INVAL, "Volume %s: is %s long: %s needs %s than that") \
 	X(RESIZE_ATTACH, 1085, BUSY, \
 	  "Volume %s: plex %s is being attached: try again when that has finished (vxtask list)") \
 	X(SHRINK_LOSES, 1086, INVAL, \
-	  "Volume %s: the data beyond %llu sectors would be lost: shrink the file system first, then use -f") \
+	  "Volume %s: the data beyond %s would be lost: shrink the file system first, then use -f") \
 	X(SPACE_PROTOCOL, 1250, INVAL, "Disk group %s: the cluster runs protocol %u, %s needs %u (vxdctl upgrade, once every " \
 		"node has the newer program)") \
 	X(DISK_FLAGS, 1251, INVAL, "Disk %s: a spare cannot also be reserved or excluded from hot relocation; set the other " \

@@ -7,8 +7,7 @@
 /* X(name, number, exit code, format) */
 #define ASSIST_MESSAGES(X) \
 	X(VOLUME_EXISTS, 1600, EXISTS, "Cannot create volume %s: Record already exists in disk group %s") \
-	X(NO_RAID5, 1601, INVAL, \
-	  "vxha has no RAID-5 volumes; use layout=mirror or layout=stripe-mirror, or the RAID of the disk array") \
+	X(NO_RAID5, 1601, INVAL, "%s") \
 	X(STORAGE_CLASS, 1602, SYNTAX, \
 	  "%s: vxha does not know this class of storage; name disks, site:NAME, or enclr:NAME for the disks with the tag enclosure=NAME") \
 	X(STORAGE_ENCLOSURE, 1603, NOTFOUND, \
@@ -24,7 +23,10 @@
 	X(SYNC_ENDED, 1622, ERROR, ABORTED, "Volume %s: its %s did not finish: %s") \
 	X(SYNC_GOES_ON, 1623, WARNING, ABORTED, \
 	  "Volume %s: the command no longer waits, but the %s goes on (vxtask list shows it)") \
-	X(MIRROR_NOTHING, 1624, NOTICE, INVAL, "%s %s: has no volume without a mirror")
+	X(MIRROR_NOTHING, 1624, NOTICE, INVAL, "%s %s: has no volume without a mirror") \
+	X(LENGTH_IN_SECTORS, 1625, NOTICE, INVAL, \
+	  "Volume %s: the length %s has no unit, so it counts sectors and is only %s. For MiB, type %sm") \
+	X(VOLUME_PATH, 1626, NOTICE, INVAL, "%s: is the path of a device; name the volume as \"-g %.*s %s\"")
 /* clang-format on */
 
 #endif

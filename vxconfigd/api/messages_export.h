@@ -15,6 +15,9 @@
 	  "(vxdg -s -o fss init, vxdg set fss=on, or vxdg -s import)") \
 	X(EXPORT_FORGOTTEN, 2155, NOTFOUND, \
 	  "Device %s: if that is the disk %s of node %.*s, export it there first (vxdisk export %s)") \
+	X(EXPORT_SHARED, 2156, INVAL, \
+	  "Device %s: is a shared disk that node %s uses by its own path, so it needs no export " \
+	  "(for a node that loses its path: vxdg -g %s set ioship=on)") \
 	X(EXPORT_KEEPS_FSS, 2153, INVAL, "Disk group %s: needs fss=on, because node %s exports its disk %s") \
 	X(EXPORT_NO_HOST, 2154, NOTFOUND, "Host %s: exports no disk of disk group %s (vxdisk list shows the exported disks)")
 /* clang-format on */

@@ -23,7 +23,9 @@
 	  "use with vxdisk offline, and import without this option") \
 	X(GROUP_VERSION, 1725, ERROR, SYNTAX, "-T %s: the only disk group version of vxha is %s; leave the option out") \
 	X(GROUP_NEWEST, 1726, INFO, INVAL, "Disk group %s: already has the newest version, %d") \
-	X(DCTL_NO_HOSTID, 1727, ERROR, INVAL, "%s: the host id is the host name, and vxha needs no volboot file; use hostnamectl")
+	X(DCTL_NO_HOSTID, 1727, ERROR, INVAL, "%s: the host id is the host name, and vxha needs no volboot file; use hostnamectl") \
+	X(GROUP_IS_PRIVATE, 1728, NOTICE, INVAL, \
+	  "Disk group %s: is private, so only this node can use it. To share it: vxdg deport %s; vxdg -s import %s")
 /* clang-format on */
 
 #endif

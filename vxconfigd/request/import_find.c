@@ -70,8 +70,8 @@ static int import_not_found(struct request *req, bool clones)
 			continue;
 		}
 		if (group_find_on_node(req->configd, label->dgid) != NULL) {
-			return request_say(req, GROUP_IMPORTED,
-					   group_find_on_node(req->configd, label->dgid)->name);
+			return import_refuse_imported(
+				req, group_find_on_node(req->configd, label->dgid));
 		}
 		if (clones) {
 			return request_say(req, IMPORT_FAILED, word,
@@ -161,4 +161,17 @@ int import_find(struct request *req, bool clones, struct import_target *out_targ
 		rc = clones ? import_add_clone(req, disk, out_target) : 0;
 	}
 	return rc;
+}
+
+int import_refuse_imported(struct request *req, const struct group *group)
+{
+	char hint[VX_REASON_MAX] = "";
+
+	if (request_flags(req->request).shared && group->config != NULL &&
+	    !group->config->dg->shared) {
+		snprintf(hint, sizeof(hint),
+			 ", as a private group; to share it, first run vxdg deport %s on host %s",
+			 group->name, req->configd->host);
+	}
+	return request_say(req, GROUP_IMPORTED, group->name, hint);
 }

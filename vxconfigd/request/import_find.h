@@ -28,5 +28,7 @@ struct group *import_group(struct configd *configd, const Vx__Request *request);
 
 /* Finds the group by its disks or their clones. Returns 0, or the error of the message it adds. */
 int import_find(struct request *req, bool clones, struct import_target *out_target);
+/* Refuses the import of a group that this node has imported, and returns the error. */
+int import_refuse_imported(struct request *req, const struct group *group);
 
 #endif

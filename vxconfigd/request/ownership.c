@@ -88,7 +88,15 @@ static int ownership_refuse(struct request *req, const char *dgid, const struct 
 		return request_say(req, IMPORT_NOT_OWN, group);
 	}
 	if (decision->verdict == OWNER_IS_OTHER) {
-		return request_say(req, GROUP_OWNED, group, owner);
+		char remedy[VX_REASON_MAX] = "if that owner is off, -C takes the group over";
+
+		if (!decision->is_cluster) {
+			snprintf(remedy, sizeof(remedy),
+				 "it is a private group: run vxdg deport %s on that host; only if "
+				 "that is off, -C takes the group over",
+				 group);
+		}
+		return request_say(req, GROUP_OWNED, group, owner, remedy);
 	}
 	if (decision->verdict == OWNER_IS_NOT_FENCED) {
 		return request_say(req, IMPORT_NOT_FENCED, group, decision->name);

@@ -376,7 +376,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 				 found->reason[0] != '\0' ? found->reason
 							  : "its disks hold no configuration");
 	} else if (group_find_on_node(configd, import->target.dgid) != NULL) {
-		rc = message_add(req->reply, import_tool(import), MSG_GROUP_IMPORTED, plan_group(req->request));
+		rc = message_add(req->reply, import_tool(import), MSG_GROUP_IMPORTED, plan_group(req->request), "");
 	} else if (group_by_name_on_node(configd, name) != NULL) {
 		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_NAME_TAKEN, plan_group(req->request), name);
 	} else if (import_check_disks(import, found->config) != 0) {
@@ -485,7 +485,7 @@ void request_import_refuse(struct request *req, const struct group *group)
 	char reason[2 * VX_REASON_MAX];
 
 	if (group->state != GROUP_DISABLED) {
-		message_add(req->reply, req->request->tool, MSG_GROUP_IMPORTED, group->name);
+		(void)import_refuse_imported(req, group);
 		return;
 	}
 	snprintf(reason, sizeof(reason), "it is disabled: %s%s", group->reason,

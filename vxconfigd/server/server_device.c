@@ -16,10 +16,12 @@
 #include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/disk/disk_exports.h"
 #include "vxconfigd/disk/disk_watch.h"
+#include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/group_lease.h"
 #include "vxconfigd/group/shelf.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/context.h"
 
 struct device_job {
@@ -241,6 +243,34 @@ static void export_on_stored(void *ctx, int error)
 	}
 }
 
+/*
+ * Returns another member that uses the disk of an imported group by a path of its own, or NULL.
+ * After an export the group would record the disk as local to this node (T29), and keep it so.
+ */
+static const char *device_sharer(struct configd *configd, const struct disk *device)
+{
+	const char *diskid = device->label.diskid;
+	const struct group *group = group_with_disk(configd, diskid, GROUP_PLANS, NULL);
+	const Vx__Dm *dm = group != NULL && group->config != NULL
+				   ? config_dm_disk(group->config, diskid)
+				   : NULL;
+	struct cview *cluster = &configd->cluster;
+
+	if (dm == NULL || !group->config->dg->shared || group->config->dg->ioship ||
+	    dm->host[0] != '\0' || disk_exporter(configd->disks, diskid)[0] != '\0') {
+		return NULL;
+	}
+	for (size_t i = 0; i < cluster->peer_count; i++) {
+		const struct peer *peer = &cluster->peer[i];
+
+		if (peer->nodeid != cluster->self &&
+		    disk_access_of_peer(configd, peer, diskid) == VX__PATH_STATE__PATH_UP) {
+			return cview_name(cluster, peer->nodeid);
+		}
+	}
+	return NULL;
+}
+
 static void device_export(struct device_job *job, const struct disk *device)
 {
 	struct configd *configd = job->configd;
@@ -261,6 +291,9 @@ static void device_export(struct device_job *job, const struct disk *device)
 	} else if (exports && !configd->cluster.member) {
 		device_refuse(job, NOT_CLUSTER, node,
 			      "only a member of a cluster can export a disk");
+	} else if (exports && device_sharer(configd, device) != NULL) {
+		device_refuse(job, EXPORT_SHARED, name, device_sharer(configd, device),
+			      device->label.group);
 	} else if (exports && !configd->cluster.has_key) {
 		device_refuse(job, EXPORT_NO_KEY, "Device", name);
 	} else if (exports && feature_check(FEATURE_EXPORTS, configd->cluster.view->protocol,

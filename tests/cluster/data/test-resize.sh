@@ -74,7 +74,7 @@ check_is "a reads it" "$(yes data | head -c 16777216 | md5sum)" "$(on a dd if=$D
 check "the plexes are equal" plexes_equal
 
 # ---- shorter: disks become free ----
-check "not without -f" output_has 'V-80-1-1086 Volume vol1: the data beyond 512000 sectors would be lost' \
+check "not without -f" output_has 'V-80-1-1086 Volume vol1: the data beyond 512000 sectors .250 MiB. would be lost' \
 	on b sh -c "vxassist -g $GROUP shrinkto $VOLUME 250m 2>&1; true"
 check "it becomes shorter" on b vxassist -g "$GROUP" -f shrinkto "$VOLUME" 250m
 within 5 "for everybody" size_is "$VOLUME" $((250 * 1048576))

@@ -221,6 +221,28 @@ START_TEST(test_mistake)
 }
 END_TEST
 
+static const struct {
+	const struct tool *tool;
+	const char *line, *advice;
+} unknown_verbs[] = {
+	{ &vxassist_tool, "vxassist create v 1g", "(did you mean vxassist make? All operations: make, " },
+	{ &vxassist_tool, "vxassist extend v 1g", "mean vxassist growby, or vxresize?" },
+	{ &vxassist_tool, "vxassist rm v", "mean vxassist remove volume?" },
+	{ &vxassist_tool, "vxassist mkae v 1g", "mean vxassist make?" },
+	{ &vxassist_tool, "vxassist GrowTo v 1g", "mean vxassist growto?" },
+	{ &vxdg_tool, "vxdg create data", "mean vxdg -s init?" },
+	{ &vxdg_tool, "vxdg adddisks sdb", "mean vxdg adddisk?" },
+	{ &vxdctl_tool, "vxdctl frobnicate", "unknown operation (mode, " },
+};
+
+START_TEST(test_unknown_verb)
+{
+	ck_assert_int_eq(type(unknown_verbs[_i].tool, unknown_verbs[_i].line), 1);
+	ck_assert_msg(strstr(err_text, unknown_verbs[_i].advice) != NULL, "%s", err_text);
+	done();
+}
+END_TEST
+
 START_TEST(test_empty_word_and_too_many)
 {
 	char *empty[] = { "vxdg", "import", "", NULL };
@@ -353,6 +375,7 @@ int main(void)
 	tcase_add_test(tcase, test_letters_that_mean_something_else);
 	tcase_add_test(tcase, test_unknown_verb);
 	tcase_add_loop_test(tcase, test_mistake, 0, VX_COUNT_OF(mistakes));
+	tcase_add_loop_test(tcase, test_unknown_verb, 0, VX_COUNT_OF(unknown_verbs));
 	tcase_add_test(tcase, test_empty_word_and_too_many);
 	tcase_add_test(tcase, test_numbers);
 	tcase_add_test(tcase, test_long_and_negative_words);

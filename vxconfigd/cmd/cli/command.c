@@ -15,6 +15,7 @@
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/cli/suggest.h"
 #include "vxconfigd/cmd/cli/vxvm_options.h"
 
 #define COMMAND_LINE_MAX 4096 /* of what is kept for the audit trail */
@@ -338,6 +339,18 @@ static int command_check(const struct command *command, FILE *err)
 	return command_check_twice(command, err);
 }
 
+static int command_refuse_verb(const struct tool *tool, const char *name, FILE *err)
+{
+	char meant[80], list[512], text[640] = "";
+
+	suggest_verb(tool->name, name, meant, sizeof(meant));
+	if (meant[0] != '\0') {
+		text_append(text, sizeof(text), "did you mean %s? All operations: ", meant);
+	}
+	text_append(text, sizeof(text), "%s", command_verb_list(tool, list, sizeof(list)));
+	return complain(err, tool->name, MSG_VERB_UNKNOWN, name, text);
+}
+
 /* Finds the verb; *out_first is the first word after it. 0 or an exit code. */
 static int command_take_verb(struct command *command, FILE *err, size_t *out_first)
 {
@@ -358,8 +371,7 @@ static int command_take_verb(struct command *command, FILE *err, size_t *out_fir
 		*out_first = 1;
 	}
 	if (command->verb == NULL) {
-		return complain(err, tool->name, MSG_VERB_UNKNOWN, name,
-				command_verb_list(tool, list, sizeof(list)));
+		return command_refuse_verb(tool, name, err);
 	}
 	command->request->tool = heap_text(tool->name);
 	command->request->verb = heap_text(name);

@@ -104,7 +104,7 @@
 	X(RESIZE_CONTENT, 1155, ERROR, INVAL, \
 	  "Volume %s: not resized: it holds %s, not %s (vxassist resizes a volume without its content)") \
 	X(RESIZE_TOOL, 1156, ERROR, INVAL, "Volume %s: not resized: %s is not installed (package %s)") \
-	X(RESIZE_MINIMUM, 1157, ERROR, NOSPACE, "Volume %s: not resized: its file system needs at least %llu sectors") \
+	X(RESIZE_MINIMUM, 1157, ERROR, NOSPACE, "Volume %s: not resized: its file system needs at least %s") \
 	X(RESIZE_TOOL_FAILED, 1158, ERROR, INVAL, "Volume %s: %s failed; %s: %s") \
 	X(RESIZE_HALF, 1159, WARNING, INVAL, \
 	  "Volume %s: its file system has shrunk and is usable; repeat the command with the length %llu to shrink " \

@@ -9,6 +9,7 @@
 #include "vxconfigd/cmd/cli/assist_words.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
+#include "vxconfigd/cmd/cli/suggest.h"
 #include "vxconfigd/cmd/cli/usage.h"
 
 void tool_print_lines(const Vx__Reply *reply, FILE *out)
@@ -98,6 +99,11 @@ int tool_end(const struct tool_io *io, struct command *command, int exit_code)
 {
 	const char *name = command_tool(command)->name;
 
+	/* A verb that takes devices does not want the name of a volume. */
+	if (exit_code != 0 && command_want(command) == COMMAND_RUN && !command_verb(command)->has_pairs &&
+	    strncmp(name, "vxdisk", strlen("vxdisk")) != 0) {
+		suggest_volume_name(command_request(command), io->err);
+	}
 	/* a listing that was cut short by a full disk or a closed pipe must not look complete */
 	if ((fflush(io->out) != 0 || ferror(io->out)) && exit_code == 0) {
 		exit_code = complain(io->err, name, SAY_OUTPUT, strerror(errno));

@@ -163,6 +163,20 @@ static int vxdg_flush(const struct tool_io *io, const struct command *command)
 	return flush_run(io, command);
 }
 
+/* On a member of a cluster, a missing -s is more often a slip than a choice. */
+static void vxdg_note_private(const struct tool_io *io, const struct command *command)
+{
+	const char *name = command_request(command)->operand[0];
+	const Vx__Request question = request_of_verb(VERB_vxdctl_mode);
+	Vx__Reply *reply = NULL;
+
+	if (client_query_for(&io->client, "vxdg", &question, &reply) == 0 && reply->mode != NULL &&
+	    reply->mode->cluster) {
+		complain(io->err, "vxdg", SAY_GROUP_IS_PRIVATE, name, name, name);
+	}
+	proto_free(reply);
+}
+
 int vxdg_run(const struct tool_io *io, int argc, char **argv)
 {
 	struct command *command;
@@ -190,6 +204,10 @@ int vxdg_run(const struct tool_io *io, int argc, char **argv)
 	} else if (exit_code == vx_exit_code(-VX_E_NODAEMON) &&
 		   command_is(command, VERB_vxdg_list)) {
 		vxdg_show_disabled(io, command);
+	}
+	if (exit_code == 0 && command_is(command, VERB_vxdg_init) && command_changes(command) &&
+	    !command_has(command, "shared")) {
+		vxdg_note_private(io, command);
 	}
 	if (exit_code == vx_exit_code(-VX_E_NOGROUP) && command_is(command, VERB_vxdg_destroy) && compat_is_vxvm()) {
 		exit_code = vx_exit_code(-VX_E_NOTFOUND);

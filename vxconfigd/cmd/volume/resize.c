@@ -304,7 +304,7 @@ static int file_system_check(const struct resize *resize)
 
 	if (resize->sectors < minimum) {
 		return complain(resize->io->err, TOOL, SAY_RESIZE_MINIMUM, resize->name,
-				(unsigned long long)minimum);
+				size_format_exact(minimum).text);
 	}
 	return 0;
 }

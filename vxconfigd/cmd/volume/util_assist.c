@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/proto.h"
+#include "base/size.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
@@ -15,6 +16,8 @@
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+
+#define SUSPECT_LENGTH_SECTORS 4096
 
 static const struct tool_option vxassist_options[] = {
 	OPTION_ROW_GROUP,
@@ -60,6 +63,19 @@ const struct tool vxassist_tool = {
 	.see_also = "vxdg(8), vxvol(8), vxsnap(8), vxprint(8), vxintro(8)",
 };
 
+/* LVM reads a bare number as MiB. Few volumes are meant to be as small as that many sectors. */
+static void assist_note_sectors(const struct tool_io *io, const Vx__Request *request)
+{
+	const char *length = request->operand[1];
+	uint64_t sectors = 0;
+
+	if (length[strspn(length, "0123456789")] == '\0' && size_parse(length, &sectors) == 0 &&
+	    sectors <= SUSPECT_LENGTH_SECTORS) {
+		complain(io->err, request->tool, SAY_LENGTH_IN_SECTORS, request->operand[0], length,
+			 size_format(sectors).text, length);
+	}
+}
+
 /* A volume that is being zeroed has no device yet, so init=zero waits at both levels. */
 static int assist_make(const struct tool_io *io, const struct command *command)
 {
@@ -72,6 +88,9 @@ static int assist_make(const struct tool_io *io, const struct command *command)
 
 	if (reply != NULL) {
 		tool_print_lines(reply, io->out);
+	}
+	if (exit_code == 0 && request->n_operand > 1) {
+		assist_note_sectors(io, request);
 	}
 	if (exit_code == 0 && command_changes(command) && strcmp(init, "zero") != 0) {
 		old_signature_warn(io, request, request->operand[0]);

@@ -3,10 +3,10 @@
 #include "base/model/volume.h"
 #include "vxconfigd/plan/allocation/allocate_pool.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "base/size.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 
 /* Appends a hint if the group has disks that were passed over because they were not named. */
@@ -55,24 +55,24 @@ void tell_shortage(const Vx__Config *config, const struct allocate_want *want, c
 	}
 	if (want->data_plexes == 0) {
 		used = (size_t)snprintf(out_reason, VX_REASON_MAX,
-					"%zu logs of %" PRIu64
-					" sectors, each on a disk of its own; free:",
-					want->log_min, want->log_len);
+					"%zu logs of %s, each on a disk of its own; free:",
+					want->log_min, size_format(want->log_len).text);
 	} else {
-		used = (size_t)snprintf(
-			out_reason, VX_REASON_MAX,
-			"%zu data plex%s%s of %" PRIu64 " sectors%s; free:", want->data_plexes,
-			want->data_plexes == 1 ? "" : "es", columns, want->data_len,
-			want->log_min > 0 ? " and their logs" : "");
+		used = (size_t)snprintf(out_reason, VX_REASON_MAX,
+					"%zu data plex%s%s of %s%s; free:", want->data_plexes,
+					want->data_plexes == 1 ? "" : "es", columns,
+					size_format(want->data_len).text,
+					want->log_min > 0 ? " and their logs" : "");
 	}
 	for (size_t i = 0; i < pool->disk_count && used < VX_REASON_MAX / 2; i++) {
 		const struct pool_disk *disk = &pool->disk[i];
 		bool taken = want->vol_rid != 0 &&
 			     (want->data_plexes > 0 ? disk->has_data : disk->has_log);
 
-		used += (size_t)snprintf(out_reason + used, VX_REASON_MAX - used,
-					 "%s %s %" PRIu64 "%s", i > 0 ? "," : "", disk->dm->name,
-					 disk->free, taken ? " (has a plex of the volume)" : "");
+		used += (size_t)snprintf(out_reason + used, VX_REASON_MAX - used, "%s %s %s%s",
+					 i > 0 ? "," : "", disk->dm->name,
+					 size_format(disk->free).text,
+					 taken ? " (has a plex of the volume)" : "");
 	}
 	if (pool->disk_count == 0) {
 		snprintf(out_reason + used, VX_REASON_MAX - used, " no disk");
@@ -119,9 +119,9 @@ void tell_shortage_across(const Vx__Config *config, const struct allocate_want *
 				taken = taken && bar[pool->disk[k].index] != MIRROR_FREE;
 			}
 		}
-		used += (size_t)snprintf(out_reason + used, VX_REASON_MAX - used,
-					 "%s %s=%s %" PRIu64 "%s", values++ > 0 ? "," : "",
-					 want->domain.tag, value, free_len,
+		used += (size_t)snprintf(out_reason + used, VX_REASON_MAX - used, "%s %s=%s %s%s",
+					 values++ > 0 ? "," : "", want->domain.tag, value,
+					 size_format(free_len).text,
 					 taken ? " (used by the volume)" : "");
 	}
 	if (values == 0) {

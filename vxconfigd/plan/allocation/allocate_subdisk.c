@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "base/errors.h"
+#include "base/size.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/metadata/volume/moves.h"
@@ -124,8 +125,8 @@ static void search_explain(const struct search *search, char *out_reason)
 {
 	const char *tag = search->rule.domain.tag;
 	size_t listed = 0;
-	size_t used = (size_t)snprintf(out_reason, VX_REASON_MAX,
-				       "it needs %" PRIu64 " sectors%s%s", search->want->sd->len,
+	size_t used = (size_t)snprintf(out_reason, VX_REASON_MAX, "it needs %s%s%s",
+				       size_format(search->want->sd->len).text,
 				       tag[0] != '\0' ? ", with mirror=" : "", tag);
 
 	for (size_t i = 0; i < search->config->n_dm && used < VX_REASON_MAX / 2; i++) {
@@ -135,7 +136,8 @@ static void search_explain(const struct search *search, char *out_reason)
 		if (!search->want->allowed[i]) {
 			continue;
 		}
-		snprintf(room, sizeof(room), "has %" PRIu64 " free", search->target[i].free);
+		snprintf(room, sizeof(room), "has %.20s free",
+			 size_format(search->target[i].free).text);
 		if (why[0] == '\0') {
 			why = search->target[i].is_open ? room : "has another column";
 		}

@@ -10,6 +10,8 @@
 
 #include "base/format/drl_size.h"
 #include "base/errors.h"
+#include "base/size.h"
+#include "base/text.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
 #include "vxconfigd/plan/allocation/plan_storage.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
@@ -68,6 +70,29 @@ static bool layout_word(const char *at, size_t length, struct layout_words *word
 	return false;
 }
 
+#define NO_PARITY_TEXT \
+	"vxha has no RAID-5 volumes; use layout=mirror or layout=stripe-mirror, or the RAID of the disk array"
+
+/* level is what follows "raid" in a layout of LVM or md. */
+static const char *raid_advice(const char *level, size_t length)
+{
+	static const struct {
+		const char *levels, *advice;
+	} known[] = {
+		{ "0 -0", "RAID 0 is called layout=stripe" },
+		{ "1 -1", "RAID 1 is called layout=mirror; give it a log with logtype=drl" },
+		{ "10 -10 1+0", "RAID 10 is called layout=stripe-mirror; give it logs with logtype=drl" },
+		{ "01 -01 0+1", "RAID 0+1 is called layout=mirror-stripe; give it a log with logtype=drl" },
+	};
+
+	for (size_t i = 0; i < VX_COUNT_OF(known); i++) {
+		if (text_list_find(known[i].levels, level, length) >= 0) {
+			return known[i].advice;
+		}
+	}
+	return NO_PARITY_TEXT;
+}
+
 int plan_layout_words(struct plan_work *work, struct layout_words *out_words)
 {
 	const char *at = work->attrs.layout.text;
@@ -77,7 +102,7 @@ int plan_layout_words(struct plan_work *work, struct layout_words *out_words)
 		size_t length = strcspn(at, ",");
 
 		if (strncasecmp(at, "raid", strlen("raid")) == 0) {
-			return plan_say(work, NO_RAID5);
+			return plan_say(work, NO_RAID5, raid_advice(at + strlen("raid"), length - strlen("raid")));
 		}
 		if (!layout_word(at, length, out_words)) {
 			return plan_attr_bad(work, &work->attrs.layout,
@@ -176,7 +201,7 @@ static int layout_texts(struct plan_work *work, struct layout *layout)
 	const char *usetype = work->attrs.usetype.text;
 
 	if (usetype != NULL && strcmp(usetype, "raid5") == 0) {
-		return plan_say(work, NO_RAID5);
+		return plan_say(work, NO_RAID5, NO_PARITY_TEXT);
 	}
 	layout->init = (enum layout_init)work->attrs.init.number;
 	layout->usetype = usetype != NULL ? usetype : "fsgen";
@@ -532,7 +557,7 @@ int plan_layout_largest(struct plan_work *work, const struct layout *layout, uin
 
 	if (len == 0) {
 		return plan_say(work, NO_SPACE, plan_group_name(work),
-				(unsigned long long)ALLOCATE_ALIGN_SECTORS,
+				size_format_exact(ALLOCATE_ALIGN_SECTORS).text,
 				"no free space remains with these constraints");
 	}
 	*out_len = len;

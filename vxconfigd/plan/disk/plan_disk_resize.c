@@ -6,6 +6,7 @@
 #include <sys/param.h>
 
 #include "base/proto.h"
+#include "base/size.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/plan/disk/plan_disk.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
@@ -42,7 +43,7 @@ static int resize_to(struct plan_work *work, Vx__Dm *dm, uint64_t len)
 	if (last != NULL && len < dm->pub_offset + last->disk_offset + last->len) {
 		return plan_say(
 			work, DISK_CUT, dm->name,
-			(unsigned long long)(dm->pub_offset + last->disk_offset + last->len),
+			size_format_exact(dm->pub_offset + last->disk_offset + last->len).text,
 			last->name);
 	}
 	if (disk_label_geometry(len, dm->priv_len, &geometry, text) != 0) {

@@ -9,6 +9,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "base/size.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
@@ -165,8 +166,8 @@ static int add_check_fit(struct plan_work *work, const Vx__Dm *dm, const char *d
 	const Vx__Sd *last = plan_disk_last_subdisk(work->after, dm);
 
 	if (last != NULL && last->disk_offset + last->len > dm->pub_len) {
-		return plan_say(work, DISK_TOO_SMALL, device, (unsigned long long)dm->pub_len,
-				dm->name, (unsigned long long)(last->disk_offset + last->len));
+		return plan_say(work, DISK_TOO_SMALL, device, size_format_exact(dm->pub_len).text,
+				dm->name, size_format_exact(last->disk_offset + last->len).text);
 	}
 	for_each_subdisk_on (sd, work->after, dm) {
 		if (!plan_sector_fits(work, subdisk_volume(work->after, sd), dm)) {

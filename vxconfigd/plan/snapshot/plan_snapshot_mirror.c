@@ -6,6 +6,7 @@
 
 #include "base/errors.h"
 #include "base/format/drl_size.h"
+#include "base/size.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
@@ -200,9 +201,10 @@ int plan_snapshot_prepare(struct plan_work *work)
 			   count != 0 ? count : LAYOUT_LOGS, reason);
 	placement_free(&placement);
 	if (error == -VX_E_NOSPACE) {
-		return plan_say(work, NO_SPACE, plan_group_name(work),
-				(unsigned long long)drl_log_len(vol->len, drl_region_len(vol->len)),
-				reason);
+		return plan_say(
+			work, NO_SPACE, plan_group_name(work),
+			size_format_exact(drl_log_len(vol->len, drl_region_len(vol->len))).text,
+			reason);
 	}
 	return error;
 }

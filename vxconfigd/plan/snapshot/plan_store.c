@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #include "base/mutant.h"
+#include "base/size.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
@@ -117,7 +118,7 @@ static int store_place(struct plan_work *work, const struct store_want *want, st
 			return error;
 		}
 	}
-	return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)want->len,
+	return plan_say(work, NO_SPACE, plan_group_name(work), size_format_exact(want->len).text,
 			reason);
 }
 

@@ -22,6 +22,7 @@
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "base/proto.h"
+#include "base/size.h"
 #include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
@@ -133,7 +134,7 @@ static int mirrors_add(struct plan_work *work, Vx__Vol *vol, bool is_snapshot)
 		return error;
 	}
 	if (plan_layout_place(work->after, &layout, vol->len, &allocation, reason) != 0) {
-		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)vol->len,
+		return plan_say(work, NO_SPACE, plan_group_name(work), size_format_exact(vol->len).text,
 				reason);
 	}
 	for (size_t i = 0; i < allocation->plex_count; i++) {
@@ -304,7 +305,7 @@ static int add_log_one(struct plan_work *work, Vx__Vol *vol)
 		return error;
 	}
 	if (!logs_add(work, vol, &layout, reason)) {
-		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)vol->len,
+		return plan_say(work, NO_SPACE, plan_group_name(work), size_format_exact(vol->len).text,
 				reason);
 	}
 	return 0;

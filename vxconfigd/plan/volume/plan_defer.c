@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/size.h"
 #include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/metadata/volume/failure_domain.h"
 #include "vxconfigd/metadata/volume/losses.h"
@@ -61,7 +62,7 @@ static int refuse_sourceless(struct plan_work *work, const Vx__Vol *vol, const V
 	snprintf(reason, sizeof(reason),
 		 "host %s is away, and volume %s needs an up-to-date mirror on other disks",
 		 away->host, whole->name);
-	return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)whole->len,
+	return plan_say(work, NO_SPACE, plan_group_name(work), size_format_exact(whole->len).text,
 			reason);
 }
 

@@ -12,6 +12,7 @@
 #include "base/format/drl_size.h"
 #include "base/errors.h"
 #include "base/mutant.h"
+#include "base/size.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
@@ -37,7 +38,7 @@ static int resize_len(struct plan_work *work, const Vx__Vol *vol, uint64_t *out_
 	}
 	len = !by ? len : grow ? vol->len + len : vol->len - len;
 	if (grow ? len <= vol->len : len >= vol->len) {
-		return plan_say(work, RESIZE_LEN, vol->name, (unsigned long long)vol->len, verb,
+		return plan_say(work, RESIZE_LEN, vol->name, size_format_exact(vol->len).text, verb,
 				grow ? "more" : "less");
 	}
 	*out_len = len;
@@ -65,7 +66,7 @@ static int resize_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 	/* VxVM asks for -f only where the usage type says that the volume holds a file system. */
 	if (len < vol->len && !work->flags.force &&
 	    (work->request->compat < 2 || strcmp(vol->usetype, "gen") != 0)) {
-		return plan_say(work, SHRINK_LOSES, vol->name, (unsigned long long)len);
+		return plan_say(work, SHRINK_LOSES, vol->name, size_format_exact(len).text);
 	}
 	return 0;
 }
@@ -172,7 +173,7 @@ static int column_grow(struct plan_work *work, const Vx__Plex *plex, uint32_t co
 	char reason[VX_REASON_MAX];
 
 	if (column_place(work, want, &place, reason) != 0) {
-		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)more,
+		return plan_say(work, NO_SPACE, plan_group_name(work), size_format_exact(more).text,
 				reason);
 	}
 	for (size_t i = 0; i < place.extent_count; i++) {

@@ -7,6 +7,7 @@
 
 #include "base/format/cow_size.h"
 #include "base/mutant.h"
+#include "base/size.h"
 #include "vxconfigd/metadata/group/separation.h"
 #include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
@@ -275,7 +276,7 @@ static int length_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 		}
 	}
 	if (len < vol->len && !work->flags.force && volume_may_hold_data(work->after, vol)) {
-		return plan_say(work, SHRINK_LOSES, vol->name, (unsigned long long)len);
+		return plan_say(work, SHRINK_LOSES, vol->name, size_format_exact(len).text);
 	}
 	return 0;
 }

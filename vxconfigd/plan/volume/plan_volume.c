@@ -7,6 +7,7 @@
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/proto.h"
+#include "base/size.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_permissions.h"
@@ -271,7 +272,7 @@ int plan_volume_make(struct plan_work *work)
 	}
 	error = plan_layout_place(work->after, &layout, len, &allocation, reason);
 	if (error != 0) {
-		return plan_say(work, NO_SPACE, plan_group_name(work), (unsigned long long)len,
+		return plan_say(work, NO_SPACE, plan_group_name(work), size_format_exact(len).text,
 				reason);
 	}
 	error = layout.layered ? volume_add_layered(work, name, len, &layout, allocation) :
