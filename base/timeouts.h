@@ -89,6 +89,8 @@
 #define VX_TOOL_MS 20000	/* one tool of Pacemaker (attrd_updater, crm_resource, crm_mon) */
 #define VX_FENCE_TOOL_MS 120000 /* stonith_admin may take this much longer than stonith-timeout and its delay */
 #define VX_CIB_QUERY_MS 5000	/* node names and fencing policy; after that the last known ones count */
+#define VX_CIB_REFRESH_MS 20000 /* ... they are read again so often, */
+#define VX_CIB_UNFENCED_MS 3000 /* ... and so often while fencing is disabled */
 #define VX_CIB_LOAD_MS 2000	/* the whole configuration; after that Pacemaker's saved copy counts */
 #define VX_CIB_WATCH_MS 2000	/* the fencing helper looks whether that copy has changed */
 #define VX_COVERAGE_MS 13000	/* vxclustadm coverage: above VX_DISK_ANSWER_MS, below VX_VOTE_MS */

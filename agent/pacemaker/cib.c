@@ -148,6 +148,18 @@ static void cib_parse_nodes(const char *xml, struct cib *cib)
 	}
 }
 
+static bool cib_is_false(const char *value)
+{
+	static const char *const words[] = { "false", "off", "no", "n", "0" };
+
+	for (size_t i = 0; i < VX_COUNT_OF(words); i++) {
+		if (strcasecmp(value, words[i]) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
 void cib_parse(const char *xml, struct cib *out_cib)
 {
 	char value[CIB_VALUE_SIZE];
@@ -155,6 +167,10 @@ void cib_parse(const char *xml, struct cib *out_cib)
 	memset(out_cib, 0, sizeof(*out_cib));
 	cib_parse_nodes(xml, out_cib);
 	/* Later releases of Pacemaker 3 say fencing-*; the new name wins where both are set. */
+	if (cib_property(xml, "fencing-enabled", value) ||
+	    cib_property(xml, "stonith-enabled", value)) {
+		out_cib->fencing_disabled = cib_is_false(value);
+	}
 	if (cib_property(xml, "fencing-action", value) ||
 	    cib_property(xml, "stonith-action", value)) {
 		bool off = strcasecmp(value, "off") == 0 || strcasecmp(value, "poweroff") == 0;

@@ -6,6 +6,7 @@
 #ifndef VX_AGENT_CIB_H
 #define VX_AGENT_CIB_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -26,6 +27,7 @@ enum cib_fence_action { CIB_FENCE_REBOOT, CIB_FENCE_OFF };
 struct cib {
 	struct cib_node node[2 * VX_NODES_MAX]; /* the CIB may still list removed nodes */
 	size_t node_count;
+	bool fencing_disabled;		    /* stonith-enabled or fencing-enabled */
 	enum cib_fence_action fence_action; /* stonith-action or fencing-action */
 	uint32_t fence_timeout_s;	    /* stonith-timeout or fencing-timeout */
 	uint32_t priority_delay_s;	    /* priority-fencing-delay */

@@ -44,6 +44,7 @@ struct pacemaker {
 	struct loop *loop;
 	struct pacemaker_lane node, fencing, attribute;
 	struct cib cib; /* as last read */
+	struct loop_timer cib_timer;
 };
 
 static void pacemaker_start(struct pacemaker_lane *lane);
@@ -171,6 +172,22 @@ static enum pacemaker_answer pacemaker_answer(const struct child_end *end)
 	return end->timed_out || end->status < 0 ? PACEMAKER_UNKNOWN : PACEMAKER_ABSENT;
 }
 
+static void pacemaker_on_cib_timer(void *ctx);
+
+/* No event announces a changed property, and vxstatus must learn that fencing was disabled. */
+static void pacemaker_cib_schedule(struct pacemaker *pacemaker)
+{
+	loop_timer_set(pacemaker->loop, &pacemaker->cib_timer,
+		       pacemaker->cib.fencing_disabled ? VX_CIB_UNFENCED_MS : VX_CIB_REFRESH_MS,
+		       pacemaker_on_cib_timer, pacemaker);
+}
+
+static void pacemaker_on_cib_timer(void *ctx)
+{
+	pacemaker_cib_schedule(ctx);
+	(void)pacemaker_cib_refresh(ctx);
+}
+
 static void pacemaker_on_end(void *ctx, const struct child_end *end)
 {
 	struct pacemaker_lane *lane = ctx;
@@ -180,6 +197,7 @@ static void pacemaker_on_end(void *ctx, const struct child_end *end)
 	pacemaker_log_end(lane, request, end);
 	if (request->reads_cib && end->status == 0) {
 		cib_parse(end->output, &lane->pacemaker->cib);
+		pacemaker_cib_schedule(lane->pacemaker);
 	}
 	if (request->fn != NULL) {
 		request->fn(request->ctx, pacemaker_answer(end));
@@ -466,6 +484,7 @@ static void pacemaker_lane_end(struct pacemaker_lane *lane, bool start_rest)
 void pacemaker_destroy(struct pacemaker *pacemaker)
 {
 	if (pacemaker != NULL) {
+		loop_timer_cancel(&pacemaker->cib_timer);
 		pacemaker_lane_end(&pacemaker->node, true);
 		pacemaker_lane_end(&pacemaker->fencing, true);
 		pacemaker_lane_end(&pacemaker->attribute, false);

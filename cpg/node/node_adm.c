@@ -147,6 +147,8 @@ static void adm_state_send(struct node *node, struct ipc_peer *peer, uint64_t co
 	state.seqnum = node->timeline.count;
 	state.quorate = view_is_quorate(node->core);
 	state.fencing = node->fencing;
+	state.fencing_disabled = pacemaker_cib(node->pacemaker)->fencing_disabled;
+	state.unsafe_none = strcmp(conf_get(node->conf, CONF_fencing), "unsafe-none") == 0;
 	state.preference = node->store.wanted.preference;
 	state.view_open = view_is_settled(node->core);
 	state.exports = node_exports_has_local(node);

@@ -43,6 +43,7 @@ check "the plex is attached" on n1 vxrecover -g local
 check "a storage network fails" vm cut n1 san2
 wait_for 300 "vxstatus counts the paths" output_has 'local/d1 has only 1 of 2 paths' on n1 'vxstatus -q || true'
 wait_for 60 "vxdmpadm shows a disabled path" output_has DISABLED on n1 vxdmpadm getsubpaths
+# Remedy: path.multipath: Repair
 check "the network is back" vm heal n1 san2
 wait_for 300 "all is well" on n1 vxstatus
 expect "vxdmpadm shows four enabled paths" on n1 'test "$(vxdmpadm getsubpaths | grep -c ENABLED)" = 4'

@@ -33,6 +33,7 @@ struct control_report {
 	struct iod *iod;
 	uint64_t asker, cookie;
 	Vx__IodQuery *query;
+	Vx__IodReport mounts; /* The report takes its list over. */
 };
 
 static void control_report(struct gather *gather)
@@ -44,6 +45,8 @@ static void control_report(struct gather *gather)
 	if (ask->query->links) {
 		report->links = network_describe(ask->iod->network);
 	}
+	report->mount = ask->mounts.mount;
+	report->n_mount = ask->mounts.n_mount;
 	msg.cookie = ask->cookie;
 	msg.body_case = VX__IPC__BODY_IOD_REPORT;
 	msg.iod_report = report;
@@ -68,6 +71,11 @@ static void control_query(struct iod *iod, uint64_t asker, const Vx__Ipc *reques
 	for (int i = 0; ask->query->opens && i < FRONT_COUNT; i++) {
 		if (iod->front[i] != NULL && iod->front_table[i]->look != NULL) {
 			iod->front_table[i]->look(iod->front[i], ask->query, &ask->gather);
+		}
+	}
+	for (int i = 0; ask->query->mounts && i < FRONT_COUNT; i++) {
+		if (iod->front[i] != NULL && iod->front_table[i]->list_mounts != NULL) {
+			iod->front_table[i]->list_mounts(iod->front[i], &ask->mounts, &ask->gather);
 		}
 	}
 	if (ask->query->probes_links) {

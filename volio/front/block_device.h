@@ -75,5 +75,7 @@ void block_look(void *state, const Vx__IodQuery *query, struct gather *gather);
 void block_on_leave(void *ctx);
 void block_find_user(void *device, struct gather *gather);
 void block_cache(void *what, enum front_cache_step step, struct gather *gather);
+/* block_mounts.c */
+void block_list_mounts(void *state, Vx__IodReport *report, struct gather *gather);
 
 #endif

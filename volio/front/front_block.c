@@ -690,6 +690,7 @@ const struct front_ops front_block = {
 	.changed = block_changed,
 	.is_busy = block_is_busy,
 	.look = block_look,
+	.list_mounts = block_list_mounts,
 	.find_user = block_find_user,
 	.cache = block_cache,
 	.report_opens = block_report_opens,

@@ -40,14 +40,16 @@ void mounts_each(const char *process, void (*fn)(void *ctx, const struct mounts_
 		const char *rest = strstr(line, " - ");
 		unsigned int major, minor;
 		unsigned long id;
+		char mode[3] = "";
 
 		if (rest != NULL &&
 		    sscanf(line, "%lu %*s %u:%u %*s %4095s", &id, &major, &minor, point) == 4 &&
-		    sscanf(rest, " - %63s %4095s", type, source) == 2) {
+		    sscanf(rest, " - %63s %4095s %2s", type, source, mode) >= 2) {
 			mounts_unescape(point);
 			mounts_unescape(source);
 			fn(ctx,
-			   &(struct mounts_entry){ makedev(major, minor), point, type, source, id });
+			   &(struct mounts_entry){ makedev(major, minor), point, type, source, id,
+						   strcmp(mode, "ro") == 0 });
 		}
 	}
 	if (file != NULL) {

@@ -4,12 +4,14 @@
 #ifndef VX_VOLIO_MOUNTS_H
 #define VX_VOLIO_MOUNTS_H
 
+#include <stdbool.h>
 #include <sys/types.h>
 
 struct mounts_entry {
 	dev_t device;
 	const char *point, *type, *source;
 	unsigned long id;
+	bool is_read_only; /* the file system, not only this mount of it */
 };
 
 /* Calls fn for each mount in the name space of a process, a number or "self", in the order in which

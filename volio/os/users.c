@@ -21,11 +21,15 @@
 
 #define USERS_SPACES_MAX 64 /* name spaces of mounts that are known; others are read again */
 
+struct namespaces {
+	ino_t space[USERS_SPACES_MAX];
+	size_t count;
+};
+
 struct users {
 	struct user *user;
 	size_t count;
-	ino_t space[USERS_SPACES_MAX];
-	size_t spaces;
+	struct namespaces seen;
 	const char *file; /* not NULL: only mounts count, also those of a loop device on this file */
 };
 
@@ -48,7 +52,7 @@ void users_command(pid_t pid, char *out, size_t size)
 }
 
 /* The user of a partition uses its whole device. */
-static dev_t users_whole_device(dev_t device)
+dev_t users_whole_device(dev_t device)
 {
 	char dir[PATH_MAX], parent[PATH_MAX], number[32];
 
@@ -88,17 +92,21 @@ static bool users_is_loop_on(dev_t device, const char *file)
 }
 
 /* Some file systems have a device number of their own: then by what was mounted. */
+dev_t users_mounted_device(const struct mounts_entry *mount)
+{
+	if (major(mount->device) != 0) {
+		return mount->device;
+	}
+	return strncmp(mount->source, "/dev/", 5) == 0 ? users_block_device(AT_FDCWD, mount->source) : 0;
+}
+
 static void users_on_mount(void *ctx, const struct mounts_entry *mount)
 {
 	const struct users *users = ctx;
-	dev_t device = mount->device;
-	struct user *user = users_of(users, device);
+	dev_t device = users_mounted_device(mount);
+	struct user *user = device != 0 ? users_of(users, device) : NULL;
 	char point[USERS_WHO_MAX];
 
-	if (user == NULL && major(device) == 0 && strncmp(mount->source, "/dev/", 5) == 0) {
-		device = users_block_device(AT_FDCWD, mount->source);
-		user = device != 0 ? users_of(users, device) : NULL;
-	}
 	if (user == NULL && users->file != NULL && users_is_loop_on(device, users->file)) {
 		user = users->user;
 	}
@@ -108,24 +116,51 @@ static void users_on_mount(void *ctx, const struct mounts_entry *mount)
 	}
 }
 
-static void users_mounts(struct users *users, const char *process)
+/* Returns true if the process has a mount namespace that is not yet in the set, and adds it. */
+static bool namespaces_add(struct namespaces *seen, const char *process)
 {
 	char path[64];
 	struct stat space;
 
 	snprintf(path, sizeof(path), "/proc/%.32s/ns/mnt", process);
 	if (stat(path, &space) != 0) {
-		return;
+		return false;
 	}
-	for (size_t i = 0; i < users->spaces; i++) {
-		if (users->space[i] == space.st_ino) {
-			return;
+	for (size_t i = 0; i < seen->count; i++) {
+		if (seen->space[i] == space.st_ino) {
+			return false;
 		}
 	}
-	if (users->spaces < USERS_SPACES_MAX) {
-		users->space[users->spaces++] = space.st_ino;
+	if (seen->count < USERS_SPACES_MAX) {
+		seen->space[seen->count++] = space.st_ino;
 	}
-	mounts_each(process, users_on_mount, users);
+	return true;
+}
+
+static void users_mounts(struct users *users, const char *process)
+{
+	if (namespaces_add(&users->seen, process)) {
+		mounts_each(process, users_on_mount, users);
+	}
+}
+
+void users_each_mount(void (*fn)(void *ctx, const struct mounts_entry *mount), void *ctx)
+{
+	struct namespaces seen = { .count = 0 };
+	const struct dirent *entry;
+	DIR *folder = opendir("/proc");
+
+	(void)namespaces_add(&seen, "self");
+	mounts_each("self", fn, ctx);
+	while (folder != NULL && (entry = readdir(folder)) != NULL) {
+		if (entry->d_name[0] >= '1' && entry->d_name[0] <= '9' &&
+		    namespaces_add(&seen, entry->d_name)) {
+			mounts_each(entry->d_name, fn, ctx);
+		}
+	}
+	if (folder != NULL) {
+		closedir(folder);
+	}
 }
 
 /* udev looks into every block device that somebody has written to, and goes; so does our own

@@ -10,6 +10,8 @@
 #include <stddef.h>
 #include <sys/types.h>
 
+#include "volio/os/mounts.h"
+
 #define LOOP_HELPER_NAME "vxiod-loop" /* argv[0], and what ps shows */
 #define UBLK_HELPER_NAME "vxiod-ublk"
 
@@ -26,6 +28,12 @@ struct user {
 void users_find(struct user *user, size_t count);
 /* Finds a mount of user->device (0: none) or of a loop device on file, or another block device on top of the former. */
 void users_find_mount(struct user *user, const char *file);
+/* Calls fn for each mount of each mount namespace, first for those of this process. */
+void users_each_mount(void (*fn)(void *ctx, const struct mounts_entry *mount), void *ctx);
+/* Returns the block device that is mounted, which may be a partition, or 0. */
+dev_t users_mounted_device(const struct mounts_entry *mount);
+/* Returns the device that has the partition, or else the device itself. */
+dev_t users_whole_device(dev_t device);
 /* The name of a process. */
 void users_command(pid_t pid, char *out, size_t size);
 

@@ -67,6 +67,8 @@ struct front_ops {
 	void (*look)(void *front, const Vx__IodQuery *query, struct gather *gather);
 	/* The same for one device, and exactly: it also finds a mount that no process shows (V68). May be NULL. */
 	void (*find_user)(void *device, struct gather *gather);
+	/* Adds the file systems that are mounted from volumes to the report. A part of gather. May be NULL. */
+	void (*list_mounts)(void *front, Vx__IodReport *report, struct gather *gather);
 	/* A part of gather. NULL: the devices have no page cache. */
 	void (*cache)(void *device, enum front_cache_step step, struct gather *gather);
 	/* Reports the opens that have happened, without waiting for the event loop (V101). May be NULL. */

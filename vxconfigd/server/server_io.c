@@ -353,6 +353,7 @@ static void io_query(struct configd *configd, const Vx__Request *request, iod_do
 	query.stats = what == IO_STATS;
 	query.tasks = what == IO_TASKS;
 	query.opens = what == IO_OPENS;
+	query.mounts = what == IO_PING;
 	query.volumes = what == IO_VOLUMES || (what == IO_TASKS && io_has_fills(configd));
 	query.stat_types = (char *)(uintptr_t)(request_flags(request).shown_types ?: "");
 	query.reset = request_flags(request).reset;

@@ -3,7 +3,7 @@
  * Answers vxstatus from memory. It touches no disk and does not ask vxiod, so neither can delay it.
  *
  * The verb "brief" leaves the records out, and is cheap enough to be polled. The verb "ping" adds
- * which nodes answer.
+ * which nodes answer, and what the other nodes have mounted.
  */
 #include <errno.h>
 #include <stdlib.h>

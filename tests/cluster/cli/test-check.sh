@@ -27,6 +27,13 @@ finds() {
 	done
 }
 
+status_says() {	# status_says NODE EXIT-CODE REGEX
+	local status=0 said
+
+	said=$(on "$1" vxstatus -q) || status=$?
+	tee /dev/stderr <<<"$said" | grep -Eq -e "$3" && [ "$status" = "$2" ]
+}
+
 is_fit() {
 	finds "$1" 0 ""
 }
@@ -60,6 +67,8 @@ check "without vxha.conf no disk matches, and the daemons cannot be asked" \
 check "vxha.conf gets a typing mistake" on a sh -c 'echo "disk = /dev/vxdisk/*" >/etc/vxha/vxha.conf'
 check "its line is named" \
 	finds a 66 "error:conf.file skipped:cluster.daemons skipped:disks.paths warning:resources.config" vxha.conf:1
+# Remedy: conf.file: Correct
+# Remedy: disks.devices: Attach
 story_conf
 check "with a good file nothing is wrong, but the check is incomplete" \
 	finds a 67 "skipped:cluster.daemons skipped:disks.paths warning:resources.config" "matches 3 devices"
@@ -67,6 +76,8 @@ check "another user is told to be root" output_has "as root" \
 	eval 'on a setpriv --reuid 65534 --regid 65534 --clear-groups vxdctl check; [ $? = 67 ]'
 
 echo "# a fit cluster"
+# Remedy: resources.config: Create it
+# Remedy: user: Run vxdctl check as root
 story_need volume
 wait_for 60 "node a is fit" is_fit a
 wait_for 60 "node b has the vote of the quorum device too" is_fit b
@@ -82,7 +93,24 @@ check "quorum is ignored" property no-quorum-policy ignore
 check "the stop of vxclust gets 10 s" stop_timeout 10s
 check "each is found" finds a 66 "error:quorum.policy error:fencing.devices error:resources.timeouts" \
 	"No fence device covers b." "The stop time-out of vxclust is 10 s"
+# Remedy: quorum.policy: Set
+# Remedy: fencing.devices: Create
+# Remedy: resources.timeouts: Raise it to %d
 check "they are mended" eval 'fence_hosts "a b" && property no-quorum-policy freeze && stop_timeout 200s'
+wait_for 60 "node a is fit without them" is_fit a
+check "fencing is disabled" property stonith-enabled false
+wait_for 60 "vxstatus learns of that" status_says b 1 '^WARNING: Fencing is disabled in Pacemaker'
+check "the check finds the same" finds a 66 "error:fencing.enabled" "pcs property set stonith-enabled=true"
+# Remedy: fencing.enabled: Run pcs
+check "it is enabled again" on a pcs property set stonith-enabled=true
+wait_for 60 "vxstatus is content" status_says b 0 ^OK
+check "vxha.conf of b is saved" on b cp -p /etc/vxha/vxha.conf /tmp/good.conf
+check "... and gets a wrong key" on b sh -c 'echo "relocation_delay = 5" >>/etc/vxha/vxha.conf'
+check "vxstatus names its line" status_says b 1 '^WARNING: No daemon starts with this file: /etc/vxha/vxha.conf:[0-9]+: '
+check "the line turns fencing off instead" on b sed -i '$s/.*/fencing = unsafe-none/' /etc/vxha/vxha.conf
+check "vxstatus warns of that" status_says b 1 '^WARNING: With `fencing = unsafe-none`'
+check "the line is removed" on b cp -p /tmp/good.conf /etc/vxha/vxha.conf
+check "vxstatus is content" status_says b 0 ^OK
 check "fence_scsi is added, for disks that have no reservations" on a cibadmin --create --scope resources --xml-text \
 	'<primitive id="scsi" class="stonith" type="fence_scsi"><instance_attributes id="scsi-parameters">
 	<nvpair id="scsi-devices" name="devices" value="/dev/vxdisk/d1"/></instance_attributes></primitive>'

@@ -61,6 +61,7 @@ check "... and so is vxrecover" not on a vxrecover -g data -s
 check "the state survives a new import" on a sh -ec "vxdg deport data; vxdg import data; ! vxvol -g data startall"
 check "vxinfo names the way out" output_has 'vol1-01, vol1-02.*fix clean' on a sh -c "vxinfo -g data 2>&1"
 check "... and so does vxstatus" output_has 'volume.undecided' on a vxstatus --json
+# Remedy: volume.undecided: vxvol
 check "vxvol verify compares again" fails_with 'differs from vol1-01' a vxvol -g data verify vol1
 
 check "the first plex is looked at" on a sh -ec "vxmend -g data off vol1-02; vxmend -g data fix clean vol1-01

@@ -50,5 +50,7 @@ for round in first second; do
 done
 wait_for 10 "status counts it" status_is '.verify_result == "differs" and .mismatches == 1'
 check "... and warns" output_has 'mirrors of volume data/v differ' on b sh -c 'vxstatus || true'
+# Remedy: volume.mismatch: See where
+check "its remedy shows the place" fails_with 'differs from plex' b vxvol -g data verify v
 check "-o fix repairs it" on b vxvol -o fix verifyall
 wait_for 10 "the warning is gone" status_is '.mismatches == 0'

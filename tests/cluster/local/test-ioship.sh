@@ -38,6 +38,7 @@ writers_stop a
 check "a leaves" on a vxclustadm stopnode
 wait_for 30 "b ships through c" ships_through c
 wait_for 30 "... and writes" writers_grow b
+# Remedy: disk.shipped: Repair
 NODES=b check "its paths return" lab_everywhere disk-heal d1 d2 d3
 wait_for 30 "it uses them again" not output_has shipped on b vxdisk list
 check "... and writes" writers_grow b

@@ -95,6 +95,7 @@ wait_for 20 "all nodes go on writing" writers_grow $NODES
 check "the status warns" says a "vxstatus -q" 'Node b does not answer on link 1 .10.77.2.2 port 10810.'
 check "the send buffers on the token's link are small" output_has 'tb(32768|65536|131072),' \
 	on a ss -Htm state established 'dst 10.77.0.2 and dport = 10810'
+# Remedy: data_link_explain: Check the cables
 check "the cable is plugged in" lab heal b
 wait_for 30 "the data go back" all_use 1
 

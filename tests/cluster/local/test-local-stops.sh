@@ -53,6 +53,7 @@ wait_for 30 "c still writes" writers_grow c
 
 inject "a goes into standby, with the last mirror" set_standby c a on
 wait_for 60 "a waits" output_has "Node a waits to leave" on c sh -c 'vxstatus || true'
+# Remedy: node.leaving: Leave
 check "that standby is taken back" set_standby c a off
 wait_for 60 "Pacemaker has nothing left to do" on c crm_resource --wait --timeout 10s
 check "a is still a member" is_member a

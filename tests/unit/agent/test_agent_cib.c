@@ -36,6 +36,19 @@ START_TEST(defaults_are_those_of_pacemaker)
 }
 END_TEST
 
+START_TEST(fencing_is_enabled_unless_a_property_says_no)
+{
+	cib_parse("", &cib);
+	ck_assert(!cib.fencing_disabled);
+	cib_parse("<nvpair id=\"x\" name=\"stonith-enabled\" value=\"Off\"/>", &cib);
+	ck_assert(cib.fencing_disabled);
+	cib_parse("<nvpair id=\"x\" name=\"stonith-enabled\" value=\"false\"/>"
+		  "<nvpair id=\"y\" name=\"fencing-enabled\" value=\"true\"/>",
+		  &cib);
+	ck_assert(!cib.fencing_disabled);
+}
+END_TEST
+
 START_TEST(the_new_name_and_the_main_set_win)
 {
 	cib_parse("<nvpair id=\"x\" name=\"stonith-action\" value=\"reboot\"/>"
@@ -77,6 +90,7 @@ int main(void)
 
 	tcase_add_test(all, nodes_with_a_corosync_id);
 	tcase_add_test(all, defaults_are_those_of_pacemaker);
+	tcase_add_test(all, fencing_is_enabled_unless_a_property_says_no);
 	tcase_add_test(all, the_new_name_and_the_main_set_win);
 	tcase_add_loop_test(all, durations_as_pacemaker_takes_them, 0, VX_COUNT_OF(durations));
 	suite_add_tcase(suite, all);

@@ -10,11 +10,13 @@
 #include <json-c/json_object.h>
 
 #include "base/errors.h"
+#include "base/model/backup_tags.h"
 #include "base/proto.h"
 #include "tests/unit/lib/suite.h"
 #include "vxconfigd/cmd/status/event_queue.h"
 #include "vxconfigd/cmd/status/status_events.h"
 #include "vxconfigd/cmd/status/status_metrics.h"
+#include "vxconfigd/metadata/record/disk_tags.h"
 
 /* The nodes a and b share the group data, whose volume vol1 is mirrored on d1 and d2. */
 static struct status_replies replies;
@@ -284,6 +286,135 @@ START_TEST(only_a_cluster_node_needs_vxclustd)
 }
 END_TEST
 
+static const char *remedy_of(const char *id)
+{
+	struct json_object *model = status_model(&replies);
+
+	words[0] = '\0';
+	FACT_FOR_EACH (problem, model, "problems") {
+		if (fact_is(problem, "id", id)) {
+			snprintf(words, sizeof(words), "%s", fact_text(problem, "remedy"));
+		}
+	}
+	json_object_put(model);
+	return words;
+}
+
+START_TEST(fencing_that_is_off_is_a_warning)
+{
+	cluster->fencing_disabled = true;
+	ck_assert_str_eq(problems("warning"), "fencing.enabled");
+	ck_assert_str_eq(events(), "health.changed");
+	cluster->fencing_disabled = false;
+	cluster->unsafe_none = true;
+	ck_assert_str_eq(problems("ok"), "");
+	replies.conf.is_managed = true;
+	ck_assert_str_eq(problems("warning"), "fencing.enabled");
+	cluster->unsafe_none = false;
+	ck_assert_str_eq(problems("ok"), "");
+	replies.conf.is_unsafe_none = true;
+	ck_assert_str_eq(problems("warning"), "fencing.enabled");
+}
+END_TEST
+
+START_TEST(a_wrong_conf_is_named_also_when_it_has_kept_the_node_out)
+{
+	strcpy(replies.conf.error, "/etc/vxha/vxha.conf:3: unknown key");
+	ck_assert_str_eq(problems("warning"), "conf.file");
+	replies.cluster = NULL;
+	replies.storage = NULL;
+	replies.io = NULL;
+	for (size_t i = 0; i < STATUS_DAEMON_COUNT; i++) {
+		replies.error[i] = -VX_E_NODAEMON;
+	}
+	ck_assert_str_eq(problems("unknown"), "daemon.none conf.file");
+}
+END_TEST
+
+static Vx__VolumeMount *add_mount(Vx__IodReport *report)
+{
+	Vx__VolumeMount *mount = PROTO_NEW(vx__volume_mount, Vx__VolumeMount);
+
+	mount->vol_rid = 10;
+	proto_string_set(&mount->type, "ext4");
+	PROTO_ADD(report->mount, report->n_mount, mount);
+	return mount;
+}
+
+START_TEST(a_file_system_for_one_host_is_mounted_on_two)
+{
+	Vx__NodeReport *node = PROTO_NEW(vx__node_report, Vx__NodeReport);
+	Vx__VolumeMount *here = add_mount(io);
+
+	ck_assert_str_eq(problems("ok"), "");
+	proto_string_set(&node->node, "b");
+	node->io = PROTO_NEW(vx__iod_report, Vx__IodReport);
+	PROTO_ADD(storage->node, storage->n_node, node);
+
+	Vx__VolumeMount *there = add_mount(node->io);
+
+	ck_assert_str_eq(problems("critical"), "volume.mounted_twice");
+	here->read_only = true;
+	ck_assert_str_eq(problems("critical"), "volume.mounted_twice");
+	there->read_only = true;
+	ck_assert_str_eq(problems("ok"), "");
+	here->read_only = there->read_only = false;
+	there->start = 2048; /* another partition */
+	ck_assert_str_eq(problems("ok"), "");
+	there->start = 0;
+	proto_string_set(&there->dgid, "another group");
+	ck_assert_str_eq(problems("ok"), "");
+	proto_string_set(&there->dgid, "");
+	proto_string_set(&here->type, "gfs2");
+	proto_string_set(&there->type, "gfs2");
+	ck_assert_str_eq(problems("ok"), "");
+}
+END_TEST
+
+START_TEST(backups_fail_grow_old_and_are_half_restored)
+{
+	Vx__Vol *vol = group->config->vol[0];
+	Vx__VolInfo *local = PROTO_NEW(vx__vol_info, Vx__VolInfo);
+
+	volume_tag_set(vol, VOLUME_TAG_BACKUP, "1000");
+	replies.time_ms = (1000 + 2 * 86400) * UINT64_C(1000);
+	ck_assert_str_eq(problems("ok"), "");
+	replies.time_ms += 1000;
+	ck_assert_str_eq(problems("warning"), "backup.overdue");
+	volume_tag_set(vol, VOLUME_TAG_FAILED, "2000");
+	ck_assert_str_eq(problems("warning"), "backup.failed backup.overdue");
+	volume_tag_set(vol, VOLUME_TAG_RESTORING, "7");
+	local->rid = vol->rid;
+	proto_string_set(&local->trouble, "it cannot be opened");
+	PROTO_ADD(io->vol, io->n_vol, local);
+	ck_assert_str_eq(problems("critical"), "backup.restoring");
+}
+END_TEST
+
+START_TEST(a_stopped_volume_without_a_usable_mirror_is_critical)
+{
+	group->config->vol[0]->kstate = VX__KSTATE__KS_DISABLED;
+	proto_string_set(&group->vol[0]->redundancy, "degraded");
+	group->vol[0]->mirrors_up_to_date = 1;
+	ck_assert_str_eq(problems("warning"), "volume.degraded");
+	group->vol[0]->mirrors_up_to_date = 0;
+	ck_assert_str_eq(problems("critical"), "volume.failed");
+}
+END_TEST
+
+START_TEST(the_remedy_names_the_disk_of_the_failed_plex)
+{
+	set_paths(0, VX__PATH_STATE__PATH_UP, VX__PATH_STATE__PATH_DOWN);
+	group->config->plex[1]->kstate = VX__KSTATE__KS_DETACHED;
+	group->vol[0]->mirrors_up_to_date = 1;
+	proto_string_set(&group->vol[0]->redundancy, "degraded");
+	ck_assert_str_eq(remedy_of("volume.degraded"), "vxrecover -g data vol1");
+	set_paths(1, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_UP);
+	ck_assert_str_eq(remedy_of("volume.degraded"),
+			 "Repair disk d2, then: vxrecover -g data vol1");
+}
+END_TEST
+
 START_TEST(each_committed_change_has_one_event)
 {
 	for (uint64_t seq = 1; seq <= 3; seq++) {
@@ -373,6 +504,12 @@ int main(void)
 	tcase_add_test(all, a_restarted_vxconfigd_has_deported_nothing);
 	tcase_add_test(all, the_loss_of_the_master_and_of_quorum);
 	tcase_add_test(all, only_a_cluster_node_needs_vxclustd);
+	tcase_add_test(all, fencing_that_is_off_is_a_warning);
+	tcase_add_test(all, a_wrong_conf_is_named_also_when_it_has_kept_the_node_out);
+	tcase_add_test(all, a_file_system_for_one_host_is_mounted_on_two);
+	tcase_add_test(all, backups_fail_grow_old_and_are_half_restored);
+	tcase_add_test(all, a_stopped_volume_without_a_usable_mirror_is_critical);
+	tcase_add_test(all, the_remedy_names_the_disk_of_the_failed_plex);
 	tcase_add_test(all, each_committed_change_has_one_event);
 	tcase_add_test(all, labels_are_escaped_and_buckets_are_cumulative);
 	tcase_add_test(all, a_full_queue_counts_what_it_drops);

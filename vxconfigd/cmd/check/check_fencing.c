@@ -54,21 +54,26 @@ static const char *node_name(const struct check *check, const struct json_object
 	return fact_text(node, "name");
 }
 
-static void check_enabled(struct check *check)
+void check_fencing_enabled(struct check *check)
 {
 	if (fact_is(check->conf, "fencing", "unsafe-none")) {
 		check_add(check, CHECK_ERROR, "fencing.enabled",
 			  "With `fencing = unsafe-none`, a node that is only cut off damages the "
 			  "volumes.");
-		check_remedy(check, "Remove that line from %s.", fact_text(check->conf, "file"));
+		check_remedy(check,
+			     "Remove that line from %s, then put this node in standby and bring it "
+			     "back.",
+			     fact_text(check->conf, "file"));
 	}
 	if (!fact_flag(check->pacemaker, "configured")) {
 		return;
 	}
 	if (!fact_flag(check->pacemaker, "fencing_enabled")) {
 		check_add(check, CHECK_ERROR, "fencing.enabled",
-			  "Fencing is disabled in Pacemaker, so this node does not join.");
-		check_remedy(check, "Set the cluster property stonith-enabled=true.");
+			  "Fencing is disabled in Pacemaker, so no node can join, and the loss of "
+			  "one freezes the volumes.");
+		check_remedy(check, "Run pcs property set stonith-enabled=true, or crm configure "
+				    "property stonith-enabled=true.");
 	}
 	check_else_ok(check, "fencing.enabled", "Fencing is enabled.");
 }
@@ -234,7 +239,7 @@ static void check_queues(struct check *check)
 
 void check_fencing(struct check *check)
 {
-	check_enabled(check);
+	check_fencing_enabled(check);
 	if (check_needs_pacemaker(check, "fencing")) {
 		check_devices(check);
 		check_coverage(check);

@@ -85,6 +85,17 @@ static void check_conf_age(struct check *check)
 	}
 }
 
+bool check_conf_parses(struct check *check)
+{
+	if (fact_is(check->conf, "error", "")) {
+		return true;
+	}
+	check_add(check, CHECK_ERROR, "conf.file", "No daemon starts with this file: %s",
+		  fact_text(check->conf, "error"));
+	check_remedy(check, "Correct %s; see vxha.conf(5).", fact_text(check->conf, "file"));
+	return false;
+}
+
 static void check_conf(struct check *check)
 {
 	const struct json_object *conf = check->conf;
@@ -97,10 +108,7 @@ static void check_conf(struct check *check)
 		check_remedy(check, "Look for a file system that hangs.");
 		return;
 	}
-	if (!fact_is(conf, "error", "")) {
-		check_add(check, CHECK_ERROR, "conf.file", "No daemon starts with this file: %s",
-			  fact_text(conf, "error"));
-		check_remedy(check, "Correct %s; see vxha.conf(5).", file);
+	if (!check_conf_parses(check)) {
 		return;
 	}
 	for (size_t i = 0; fact_word(conf, "warnings", i) != NULL; i++) {

@@ -152,3 +152,17 @@ struct json_object *check_judge(const struct json_object *facts)
 	check_versions(&check);
 	return check.report;
 }
+
+struct json_object *check_judge_settings(const struct json_object *facts)
+{
+	struct check check = {
+		.facts = facts,
+		.conf = fact_get(facts, "conf"),
+		.pacemaker = fact_get(facts, "pacemaker"),
+		.report = facts_new(),
+	};
+
+	check_fencing_enabled(&check);
+	(void)check_conf_parses(&check);
+	return check.report;
+}

@@ -15,6 +15,12 @@
 /* Returns findings[id, status, text, remedy], which the caller frees. */
 struct json_object *check_judge(const struct json_object *facts);
 
+/*
+ * The same for the rules that vxstatus shares. They need only conf{file, error, fencing} and
+ * pacemaker{configured, fencing_enabled}.
+ */
+struct json_object *check_judge_settings(const struct json_object *facts);
+
 /* ---- for the rules ---- */
 
 struct check {
@@ -55,6 +61,10 @@ int64_t check_watchdog_wait_s(const struct check *check);
 
 /* Returns true if vxiod runs on a machine that belongs to no cluster. */
 bool check_is_standalone(const struct check *check);
+
+/* Adds an error and returns false if no daemon would start with vxha.conf. */
+bool check_conf_parses(struct check *check);
+void check_fencing_enabled(struct check *check);
 
 void check_node(struct check *check);
 void check_disks(struct check *check);

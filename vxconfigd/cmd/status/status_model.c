@@ -72,6 +72,25 @@ static const char *master_name(const Vx__AdmState *state)
 	return "";
 }
 
+static const char *fencing_state(const struct status_replies *replies)
+{
+	if (replies->cluster == NULL) {
+		return "unknown";
+	}
+	if (replies->cluster->unsafe_none || replies->conf.is_unsafe_none) {
+		return "unsafe-none";
+	}
+	return replies->cluster->fencing_disabled ? "disabled" : "enabled";
+}
+
+static void add_conf(struct json_object *model, const struct status_conf *state)
+{
+	struct json_object *conf = json_add_object(model, "conf");
+
+	json_add_text(conf, "file", state->file);
+	json_add_text(conf, "error", state->error);
+}
+
 static void add_cluster(struct json_object *model, const struct status_replies *replies)
 {
 	static const Vx__AdmState absent = VX__ADM_STATE__INIT;
@@ -84,6 +103,8 @@ static void add_cluster(struct json_object *model, const struct status_replies *
 	json_add_text(cluster, "state", membership(replies));
 	json_add_text(cluster, "reason", is_out ? state->reason : "");
 	json_add_bool(cluster, "quorate", state->quorate);
+	json_add_text(cluster, "fencing", fencing_state(replies));
+	json_add_bool(cluster, "managed", replies->conf.is_managed);
 	json_add_text(cluster, "master", master_name(state));
 	json_add_number(cluster, "protocol", state->view != NULL ? state->view->protocol : 0);
 	json_add_bool(cluster, "frozen", frozen);
@@ -203,6 +224,7 @@ struct json_object *status_model(const struct status_replies *replies)
 	json_add_text(model, "health", "ok");
 	json_list(model, "problems");
 	add_daemons(model, replies);
+	add_conf(model, &replies->conf);
 	add_cluster(model, replies);
 	add_nodes(model, replies);
 	status_add_storage(model, replies);

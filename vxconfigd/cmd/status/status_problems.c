@@ -1,17 +1,23 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The rules that find in the model what needs attention. A problem is critical if I/O fails or
- * waits, and a warning if only redundancy is lost. The ids are stable, and vxstatus(8) lists them.
+ * waits or data is being damaged, and otherwise a warning. The ids are stable, and vxstatus(8)
+ * lists them.
  */
 #include <errno.h>
 #include <stdarg.h>
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/text.h"
+#include "vxconfigd/cmd/check/check_rules.h"
 #include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/status/status_model.h"
 
 #define LONG_FREEZE_MS 10000
+#define BACKUP_OVERDUE_S (INT64_C(2) * 86400) /* as in the alert VxhaBackupOld */
+#define CLUSTER_FILE_SYSTEMS "gfs2 ocfs2 vxfs"
 #define START_NODE "pcs cluster start, or crm cluster start; after a standby: pcs node unstandby"
 
 /* From the worst to the best. */
@@ -25,7 +31,8 @@ struct judge {
 	struct json_object *last;  /* the newest problem */
 	/* These have "GROUP/DISK" for each disk that some member, or this node, cannot access. */
 	struct json_object *lost, *lost_here;
-	struct json_object *blocking; /* the same for the failed disks of disabled groups */
+	struct json_object *failed;   /* the same for those that no member can access, */
+	struct json_object *blocking; /* and for such disks of disabled groups */
 };
 
 int status_code(const char *health)
@@ -161,6 +168,36 @@ static void judge_cluster(struct judge *judge)
 			NULL, "I/O waits for a reconfiguration%s%s.", colon, why);
 		remedy(judge, "If that lasts: vxclustadm -v nodestate; pcs stonith history");
 	}
+}
+
+/* The rules are those of vxdctl check. Without Pacemaker, unsafe-none is the only way to run. */
+static void judge_settings(struct judge *judge)
+{
+	const struct json_object *cluster = fact_get(judge->model, "cluster");
+	const struct json_object *file = fact_get(judge->model, "conf");
+	struct json_object *facts = facts_new();
+	struct json_object *conf = json_add_object(facts, "conf");
+	struct json_object *pacemaker = json_add_object(facts, "pacemaker");
+
+	json_add_text(conf, "file", fact_text(file, "file"));
+	json_add_text(conf, "error", fact_text(file, "error"));
+	if (fact_flag(cluster, "managed")) {
+		json_add_text(conf, "fencing", fact_text(cluster, "fencing"));
+	}
+	json_add_bool(pacemaker, "configured", true);
+	json_add_bool(pacemaker, "fencing_enabled", !fact_is(cluster, "fencing", "disabled"));
+
+	struct json_object *report = check_judge_settings(facts);
+
+	FACT_FOR_EACH (finding, report, "findings") {
+		if (fact_is(finding, "status", "error")) {
+			problem(judge, WARNING, fact_text(finding, "id"), NULL, "%s",
+				fact_text(finding, "text"));
+			remedy(judge, "%s", fact_text(finding, "remedy"));
+		}
+	}
+	json_object_put(report);
+	json_object_put(facts);
 }
 
 static void judge_node(struct judge *judge, const struct json_object *node)
@@ -317,6 +354,7 @@ static void judge_disk(struct judge *judge, const struct json_object *disk)
 	if (!fact_is(disk, "state", "online")) {
 		disk_key(key, sizeof(key), group, name);
 		fact_set_flag(judge->lost, key, true);
+		fact_set_flag(judge->failed, key, !fact_is(disk, "state", "partial"));
 		fact_set_flag(judge->lost_here, key, is_down_here(judge, disk));
 		fact_set_flag(judge->blocking, key,
 			      fact_is(disk, "state", "failed") && group_is_disabled(judge, group));
@@ -373,15 +411,61 @@ static const char *plex_lost_disk(const struct json_object *set, const struct js
 	return NULL;
 }
 
-/* Returns the name of an inaccessible disk of the volume, or NULL. */
+/*
+ * Returns the name of an inaccessible disk that keeps a plex of the volume from use, or NULL. A
+ * plex that is still attached serves the volume, unless no member can access its disk.
+ */
 static const char *volume_lost_disk(const struct judge *judge, const struct json_object *volume)
 {
 	const char *disk = NULL;
 
 	FACT_FOR_EACH (plex, volume, "plexes") {
-		disk = disk ?: plex_lost_disk(judge->lost, volume, plex);
+		disk = disk
+			       ?: plex_lost_disk(fact_is(plex, "state", "active") ? judge->failed
+										  : judge->lost,
+						 volume, plex);
 	}
 	return disk;
+}
+
+static bool node_is_other_member(const struct judge *judge, const char *name)
+{
+	FACT_FOR_EACH (node, judge->model, "nodes") {
+		if (fact_is(node, "name", name)) {
+			return fact_is(node, "state", "member") && !fact_flag(node, "local");
+		}
+	}
+	return false;
+}
+
+/* Returns a member to which no data link works, if that explains why the disk is inaccessible. */
+static const char *disk_cut_node(const struct judge *judge, const struct json_object *volume,
+				 const char *name)
+{
+	const char *host = "", *node = NULL;
+
+	FACT_FOR_EACH (disk, judge->model, "disks") {
+		if (fact_is(disk, "name", name) &&
+		    fact_is(disk, "group", fact_text(volume, "group"))) {
+			host = fact_text(disk, "host");
+		}
+	}
+
+	char key[2 * VX_WORD_MAX];
+
+	disk_key(key, sizeof(key), fact_text(volume, "group"), name);
+
+	const bool works_here =
+		fact_is(judge->model, "node", host) && !fact_flag(judge->lost_here, key);
+
+	FACT_FOR_EACH (link, judge->model, "data_links") {
+		if (fact_is(link, "state", "down") && !fact_flag(link, "node_is_reached") &&
+		    node_is_other_member(judge, fact_text(link, "node")) &&
+		    (works_here || fact_is(link, "node", host))) {
+			node = fact_text(link, "node");
+		}
+	}
+	return node;
 }
 
 static void judge_unreadable(struct judge *judge, const struct json_object *volume)
@@ -412,7 +496,12 @@ static void judge_access(struct judge *judge, const struct json_object *volume)
 		problem(judge, CRITICAL, "volume.unreachable", volume,
 			"This node can access no up-to-date mirror of volume %s/%s.",
 			fact_text(volume, "group"), fact_text(volume, "name"));
-		remedy(judge, "Repair the path to disk %s, then: vxdisk scandisks", disk);
+		if (disk_cut_node(judge, volume, disk) != NULL) {
+			remedy(judge, "Repair the data link to node %s",
+			       disk_cut_node(judge, volume, disk));
+		} else {
+			remedy(judge, "Repair the path to disk %s, then: vxdisk scandisks", disk);
+		}
 	}
 }
 
@@ -438,8 +527,12 @@ static void remedy_recover(struct judge *judge, const struct json_object *volume
 {
 	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
 	const char *disk = volume_lost_disk(judge, volume);
+	const char *cut_node = disk != NULL ? disk_cut_node(judge, volume, disk) : NULL;
 
-	if (fact_text(volume, "absent_host")[0] != '\0') {
+	if (cut_node != NULL) {
+		remedy(judge, "Repair the data link to node %s, then: vxrecover -g %s %s", cut_node,
+		       group, name);
+	} else if (fact_text(volume, "absent_host")[0] != '\0') {
 		remedy(judge, "Bring node %s back; its mirror is then updated by itself",
 		       fact_text(volume, "absent_host"));
 	} else if (disk != NULL) {
@@ -465,6 +558,89 @@ static void judge_placement(struct judge *judge, const struct json_object *volum
 	       "With free space elsewhere: vxassist -g %s mirror %s; when that copy has ended: "
 	       "vxassist -g %s remove mirror %s",
 	       group, name, group, name);
+}
+
+/* vxrecover has no plex to copy from, so the administrator must choose one. */
+static void judge_unstartable(struct judge *judge, const struct json_object *volume)
+{
+	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
+
+	problem(judge, CRITICAL, "volume.failed", volume,
+		"Volume %s/%s cannot start, because it has no up-to-date mirror.", group, name);
+	if (volume_lost_disk(judge, volume) != NULL) {
+		remedy_recover(judge, volume);
+		return;
+	}
+	remedy(judge,
+	       "Choose the plex with the newest data (see vxmend(8)), then: vxmend -g %s fix clean "
+	       "PLEX; "
+	       "vxrecover -g %s -s %s",
+	       group, group, name);
+}
+
+/* Returns true if the two mounts are of one file system, and damage it or what one of them reads.
+ */
+static bool mounts_conflict(const struct json_object *one, const struct json_object *other)
+{
+	return !fact_is(one, "node", fact_text(other, "node")) &&
+	       fact_number(one, "offset_bytes") == fact_number(other, "offset_bytes") &&
+	       !text_list_has(CLUSTER_FILE_SYSTEMS, fact_text(one, "type")) &&
+	       !fact_flag(one, "read_only");
+}
+
+static void judge_mounts(struct judge *judge, const struct json_object *volume)
+{
+	FACT_FOR_EACH (one, volume, "mounts") {
+		FACT_FOR_EACH (other, volume, "mounts") {
+			if (!mounts_conflict(one, other)) {
+				continue;
+			}
+			problem(judge, CRITICAL, "volume.mounted_twice", volume,
+				"The %s file system of volume %s/%s is for one host, but is "
+				"mounted on "
+				"%s (%s) and on %s (%s).",
+				fact_text(one, "type"), fact_text(volume, "group"),
+				fact_text(volume, "name"), fact_text(one, "node"),
+				fact_text(one, "path"), fact_text(other, "node"),
+				fact_text(other, "path"));
+			remedy(judge,
+			       "On each node: umount DIRECTORY; check it with fsck -f or "
+			       "xfs_repair; "
+			       "then prevent a second mount: vxvol -g %s set exclusive=on %s",
+			       fact_text(volume, "group"), fact_text(volume, "name"));
+			return;
+		}
+	}
+}
+
+static void judge_backup(struct judge *judge, const struct json_object *volume)
+{
+	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
+
+	if (fact_get(volume, "restoring_backup") != NULL) { /* No backup of it can be made. */
+		problem(judge, CRITICAL, "backup.restoring", volume,
+			"Volume %s/%s cannot be opened, because the restore of backup %s is "
+			"unfinished.",
+			group, name, fact_text(volume, "restoring_backup"));
+		remedy(judge,
+		       "Unless it is still running, repeat the same command: vxbackup restore");
+		return;
+	}
+	if (fact_flag(volume, "backup_failed")) {
+		problem(judge, WARNING, "backup.failed", volume,
+			"The last backup of volume %s/%s has failed.", group, name);
+		remedy(judge, "Repeat it, which prints the cause: vxbackup -g %s make DIRECTORY %s",
+		       group, name);
+	}
+	if (fact_number(volume, "backup_age_s") > BACKUP_OVERDUE_S) {
+		problem(judge, WARNING, "backup.overdue", volume,
+			"The last backup of volume %s/%s is %lld hours old.", group, name,
+			(long long)fact_number(volume, "backup_age_s") / 3600);
+		remedy(judge,
+		       "vxbackup -g %s make DIRECTORY %s; or, if its backups have ended: "
+		       "vxassist -g %s removetag %s vxbackup",
+		       group, name, group, name);
+	}
 }
 
 /* The problems of subvolumes are reported for their layered volume. */
@@ -504,6 +680,9 @@ static void judge_volume(struct judge *judge, const struct json_object *volume)
 		problem(judge, CRITICAL, "volume.failed", volume,
 			"Volume %s/%s has no up-to-date mirror that can be read.", group, name);
 		remedy_recover(judge, volume);
+	} else if (fact_is(volume, "redundancy", "degraded") &&
+		   fact_number(volume, "mirrors_up_to_date") == 0) {
+		judge_unstartable(judge, volume);
 	} else if (!fact_is(volume, "device_error", "")) {
 		problem(judge, CRITICAL, "volume.device", volume,
 			"Volume %s/%s has no device here: %s.", group, name,
@@ -645,19 +824,21 @@ void status_add_problems(struct json_object *model)
 		const char *list;
 		void (*rule)(struct judge *judge, const struct json_object *item);
 	} rules[] = {
-		{ "nodes", judge_node },       { "groups", judge_group },
-		{ "data_links", judge_link },  { "disks", judge_disk },
-		{ "volumes", judge_access },   { "volumes", judge_writes },
-		{ "volumes", judge_volume },   { "volumes", judge_unreadable },
-		{ "tasks", judge_task },       { "snapshots", judge_snapshot },
-		{ "restores", judge_restore }, { "caches", judge_cache },
-		{ "sites", judge_site },       { "volumes", judge_placement },
+		{ "volumes", judge_mounts },	 { "nodes", judge_node },
+		{ "groups", judge_group },	 { "data_links", judge_link },
+		{ "disks", judge_disk },	 { "volumes", judge_access },
+		{ "volumes", judge_writes },	 { "volumes", judge_volume },
+		{ "volumes", judge_unreadable }, { "tasks", judge_task },
+		{ "snapshots", judge_snapshot }, { "restores", judge_restore },
+		{ "caches", judge_cache },	 { "sites", judge_site },
+		{ "volumes", judge_placement },	 { "volumes", judge_backup },
 	};
 	struct judge judge = {
 		.model = model,
 		.found = facts_new(),
 		.lost = facts_new(),
 		.lost_here = facts_new(),
+		.failed = facts_new(),
 		.blocking = facts_new(),
 	};
 	struct json_object *problems = fact_get(model, "problems");
@@ -670,6 +851,7 @@ void status_add_problems(struct json_object *model)
 			}
 		}
 	}
+	judge_settings(&judge);
 	for (enum severity severity = 0; severity < SEVERITY_COUNT; severity++) {
 		const char *word = severity_word[severity];
 
@@ -685,5 +867,6 @@ void status_add_problems(struct json_object *model)
 	json_object_put(judge.found);
 	json_object_put(judge.lost);
 	json_object_put(judge.lost_here);
+	json_object_put(judge.failed);
 	json_object_put(judge.blocking);
 }

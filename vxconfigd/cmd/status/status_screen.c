@@ -99,6 +99,10 @@ static void print_cluster(const struct json_object *model, FILE *out)
 	}
 	fprintf(out, "\nCluster %s %s quorum, and runs protocol %s.\n", fact_text(cluster, "name"),
 		fact_flag(cluster, "quorate") ? "has" : "has no", fact_text(cluster, "protocol"));
+	if (fact_is(cluster, "fencing", "unsafe-none")) {
+		fputs("It runs without fencing (fencing = unsafe-none), which is only for tests.\n",
+		      out);
+	}
 	if (last != NULL) {
 		const struct unit_text when =
 			unit_format_time(fact_number(last, "time_ms") / 1000, "%F %T");
@@ -329,6 +333,29 @@ static void print_section(const struct json_object *model, const struct section 
 	}
 }
 
+/* A mirror may lack its log on purpose, so this is no problem and leaves the health alone. */
+static void print_unlogged(const struct json_object *model, FILE *out)
+{
+	const struct json_object *first = NULL;
+	size_t count = 0;
+
+	FACT_FOR_EACH (volume, model, "volumes") {
+		if (is_top_volume(volume) && fact_number(volume, "mirrors") > 1 &&
+		    fact_number(volume, "logs") == 0) {
+			first = first ?: volume;
+			count++;
+		}
+	}
+	if (count > 0) {
+		fprintf(out,
+			"\n%zu mirrored volume%s no dirty region log, so a crash costs a full "
+			"resync.\n"
+			"To add one: vxassist -g %s addlog %s\n",
+			count, count == 1 ? " has" : "s have", fact_text(first, "group"),
+			fact_text(first, "name"));
+	}
+}
+
 void status_screen_print(const struct json_object *model, struct screen_style style, FILE *out)
 {
 	static const struct section sections[] = {
@@ -361,4 +388,5 @@ void status_screen_print(const struct json_object *model, struct screen_style st
 	for (size_t i = 0; i < VX_COUNT_OF(sections); i++) {
 		print_section(model, &sections[i], style.all, out);
 	}
+	print_unlogged(model, out);
 }

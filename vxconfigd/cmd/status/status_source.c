@@ -2,10 +2,12 @@
 /* Asks the three daemons of this node for their state, each within a time limit. */
 #include "vxconfigd/cmd/status/status_source.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <unistd.h>
 
+#include "base/conf/conf.h"
 #include "base/device/disk_paths.h"
 #include "base/errors.h"
 #include "base/ipc/ipc.h"
@@ -171,6 +173,7 @@ static void ask_iod(struct status_source *source, enum status_depth depth)
 
 	query.tasks = query.links = true;
 	query.volumes = depth != STATUS_BRIEF;
+	query.mounts = depth >= STATUS_PING;
 	query.stats = depth == STATUS_COUNTERS;
 	query.stat_types = "vd";
 	question.body_case = VX__IPC__BODY_IOD_QUERY;
@@ -181,12 +184,56 @@ static void ask_iod(struct status_source *source, enum status_depth depth)
 	source->replies.io = answer != NULL ? answer->iod_report : NULL;
 }
 
+/* ocf:vxha:vxclust leaves a file of two lines: its instance, and its parameter "config". */
+static bool read_resource_mark(char out_config[PATH_MAX])
+{
+	char path[PATH_MAX];
+
+	snprintf(path, sizeof(path), "%s/resource", path_run_dir());
+
+	FILE *file = fopen(path, "re");
+
+	if (file == NULL) {
+		return false;
+	}
+	if (fscanf(file, "%*[^\n] %4095[^\n]", out_config) != 1) {
+		out_config[0] = '\0';
+	}
+	fclose(file);
+	return true;
+}
+
+static void read_conf(struct status_conf *out)
+{
+	struct conf *conf = NULL;
+
+	*out = (struct status_conf){ .is_managed = false };
+	out->is_managed = read_resource_mark(out->file);
+	if (out->file[0] == '\0') {
+		snprintf(out->file, sizeof(out->file), "%s", path_conf_file());
+	}
+
+	const bool is_standard = strcmp(out->file, path_conf_file()) == 0;
+	const int error = conf_read(is_standard ? NULL : out->file, &conf, out->error);
+
+	if (error == 0) {
+		out->is_unsafe_none = strcmp(conf_get(conf, CONF_fencing), "unsafe-none") == 0;
+		conf_free(conf);
+	}
+	if (error == 0 || error == -EACCES) { /* The daemons read it as root. */
+		out->error[0] = '\0';
+	}
+}
+
 const struct status_replies *status_source_ask(struct status_source *source,
 					       enum status_depth depth)
 {
 	ask_configd(source, depth);
 	ask_iod(source, depth);
 	ask_clustd(source);
+	if (depth != STATUS_BRIEF) {
+		read_conf(&source->replies.conf);
+	}
 	source->replies.has_corosync_conf = access(PATH_COROSYNC_CONF, F_OK) == 0;
 	source->replies.time_ms = clock_wall_ms();
 	return &source->replies;
@@ -207,8 +254,8 @@ static void digest_write(FILE *out, const struct status_replies *replies)
 
 	fwrite(replies->error, sizeof(replies->error), 1, out);
 	if (cluster != NULL) {
-		fprintf(out, "%d %d %d %" PRIu64 " ", cluster->state, cluster->quorate,
-			cluster->view_open, cluster->seqnum);
+		fprintf(out, "%d %d %d %d %" PRIu64 " ", cluster->state, cluster->quorate,
+			cluster->view_open, cluster->fencing_disabled, cluster->seqnum);
 		for (size_t i = 0; i < cluster->n_node; i++) {
 			fprintf(out, "%d%d", cluster->node[i]->state, cluster->node[i]->master);
 		}

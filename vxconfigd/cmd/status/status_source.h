@@ -3,6 +3,7 @@
 #ifndef VX_CMD_STATUS_SOURCE_H
 #define VX_CMD_STATUS_SOURCE_H
 
+#include <limits.h>
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -14,8 +15,16 @@ enum status_daemon { STATUS_CLUSTD, STATUS_CONFIGD, STATUS_IOD, STATUS_DAEMON_CO
 enum status_depth {
 	STATUS_BRIEF,	 /* enough to tell whether something has changed */
 	STATUS_RECORDS,	 /* all that the model needs from this node */
-	STATUS_PING,	 /* ... and whether the other nodes answer */
+	STATUS_PING,	 /* ... and whether the other nodes answer, and the mounts of all */
 	STATUS_COUNTERS, /* ... and this node's I/O counters */
+};
+
+/* The vxha.conf with which the daemons would start now. */
+struct status_conf {
+	char file[PATH_MAX];
+	char error[VX_REASON_MAX];
+	bool is_unsafe_none;
+	bool is_managed; /* Pacemaker runs the daemons. */
 };
 
 /* What the daemons have answered. The pointer of one that has not is NULL. */
@@ -23,6 +32,7 @@ struct status_replies {
 	uint64_t time_ms;
 	char host[VX_NODENAME_MAX + 1];
 	bool has_corosync_conf;
+	struct status_conf conf;
 	int error[STATUS_DAEMON_COUNT];
 	const Vx__AdmState *cluster;
 	const Vx__Reply *storage;

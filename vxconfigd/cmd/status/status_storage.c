@@ -5,6 +5,7 @@
 #include "base/format/remote_path.h"
 #include "base/format/cow_size.h"
 #include "base/format/sector_ranges.h"
+#include "base/model/backup_tags.h"
 #include "base/model/volume.h"
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/cmd/cli/heap.h"
@@ -159,6 +160,12 @@ static void add_backup(struct json_object *volume, const Vx__Vol *vol, uint64_t 
 	if (time_s != 0) {
 		json_add_number(volume, "backup_age_s", now_s - MIN(time_s, now_s));
 	}
+	json_add_bool(volume, "backup_failed", volume_tag_value(vol, VOLUME_TAG_FAILED) != NULL);
+	if (volume_awaits_image(vol)) {
+		json_add_number(
+			volume, "restoring_backup",
+			(uint32_t)strtoul(volume_tag_value(vol, VOLUME_TAG_RESTORING), NULL, 10));
+	}
 }
 
 static void add_volume(struct json_object *list, struct storage *storage, size_t index)
@@ -194,6 +201,7 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 		json_add_text(volume, "relayout", relayout_state(vol));
 		json_add_text(volume, "relayout_obstacle", vol->relayout->obstacle);
 	}
+	json_list(volume, "mounts");
 	json_list(volume, "plexes");
 }
 
@@ -492,13 +500,36 @@ static void add_local_state(const struct storage *storage, const Vx__IodReport *
 		if (index < config->n_vol) {
 			json_add_number(storage->volume[index], "dirty_regions",
 					info->dirty_regions);
-			json_add_text(storage->volume[index], "device_error", info->trouble);
+			json_add_text(storage->volume[index], "device_error",
+				      volume_awaits_image(config->vol[index]) ? "" : info->trouble);
 		}
 	}
 }
 
+static void add_mounts(const struct storage *storage, const char *node, const Vx__IodReport *io)
+{
+	const Vx__Config *config = storage->config;
+
+	for (size_t i = 0; io != NULL && i < io->n_mount; i++) {
+		const Vx__VolumeMount *info = io->mount[i];
+		const size_t index = record_index(config, RECORD_VOL, info->vol_rid);
+
+		if (index == config->n_vol || strcmp(info->dgid, config->dg->dgid) != 0) {
+			continue;
+		}
+
+		struct json_object *mount = fact_add_item(storage->volume[index], "mounts");
+
+		json_add_text(mount, "node", node);
+		json_add_text(mount, "type", info->type);
+		json_add_text(mount, "path", info->point);
+		json_add_bool(mount, "read_only", info->read_only);
+		json_add_number(mount, "offset_bytes", info->start * VX_SECTOR);
+	}
+}
+
 static void add_group_objects(struct json_object *model, const Vx__GroupInfo *info,
-			      const Vx__IodReport *io)
+			      const struct status_replies *replies)
 {
 	const Vx__Config *config = info->config;
 	struct storage storage = {
@@ -528,7 +559,12 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	add_common_domains(&storage);
 	add_absent_hosts(&storage);
 	discount_undetached(&storage);
-	add_local_state(&storage, io);
+	add_local_state(&storage, replies->io);
+	add_mounts(&storage, fact_text(model, "node"), replies->io);
+	for (size_t i = 0; i < replies->storage->n_node; i++) {
+		add_mounts(&storage, replies->storage->node[i]->node,
+			   replies->storage->node[i]->io);
+	}
 	for (size_t i = 0; i < config->n_dm; i++) {
 		add_disk(fact_get(model, "disks"), &storage, i);
 	}
@@ -548,7 +584,7 @@ void status_add_storage(struct json_object *model, const struct status_replies *
 	json_list(model, "volumes");
 	json_list(model, "disks");
 	for (size_t i = 0; i < count; i++) {
-		add_group_objects(model, group[i], replies->io);
+		add_group_objects(model, group[i], replies);
 	}
 	free((void *)group);
 }
