@@ -103,10 +103,13 @@ dev_t users_mounted_device(const struct mounts_entry *mount)
 static void users_on_mount(void *ctx, const struct mounts_entry *mount)
 {
 	const struct users *users = ctx;
-	dev_t device = users_mounted_device(mount);
-	struct user *user = device != 0 ? users_of(users, device) : NULL;
+	const dev_t device = users_mounted_device(mount);
+	struct user *user = users_of(users, mount->device);
 	char point[USERS_WHO_MAX];
 
+	if (user == NULL && device != 0 && device != mount->device) {
+		user = users_of(users, device);
+	}
 	if (user == NULL && users->file != NULL && users_is_loop_on(device, users->file)) {
 		user = users->user;
 	}

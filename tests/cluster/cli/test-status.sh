@@ -39,33 +39,6 @@ check "another user is told what to do" says a 3 'group vxha' setpriv --reuid=no
 check "a member of that group may ask" says a 0 ^OK setpriv --reuid=nobody --regid=nogroup --groups=vxha vxstatus
 check "--watch repeats" says a 0 '^2$' sh -c 'vxstatus --json --watch -i 1 | head -2 | jq -s length'
 
-# ---- a file system for one host ----
-V=/dev/vx/dsk/data/files
-check "ext4 is mounted on a" on a sh -ec "vxassist -g data make files 8m d3; mkfs.ext4 -q $V; mount $V /mnt"
-check "one mount is no problem" says b 0 ^OK
-wait_for 20 "b mounts it too, in a mount namespace of its own" on b unshare -m sh -ec \
-	"mount $V /mnt; setsid -f sleep 600 </dev/null >/dev/null 2>&1"
-for node in a b; do
-	check "$node calls that critical" says $node 2 '^CRITICAL: The ext4 file system of volume data/files .* on [ab] \(/mnt\) and on'
-done
-# Remedy: volume.mounted_twice: On each node
-check "it is unmounted on b" on b sh -ec 'nsenter -m -t "$(pgrep -xf "sleep 600")" umount /mnt'
-check "... and on a, checked, and made exclusive" on a sh -c "umount /mnt; fsck -fy $V; [ \$? -le 1 ] && vxvol -g data set exclusive=on files"
-check "two read-only mounts are no problem" on a sh -ec "vxvol -g data set exclusive=off files; mount -o ro $V /mnt"
-wait_for 20 "... so b mounts it that way" on b mount -o ro $V /mnt
-check "... and the status lists both" says a 0 '^\[true,true\]$' sh -c 'vxstatus -q && vxstatus --json | jq -c "[.volumes[].mounts[].read_only]"'
-check "both unmount it" on_all umount /mnt
-
-# ---- backups ----
-check "the last backup is old" on a vxassist -g data settag files vxbackup=1000
-check "the status warns" says b 1 'vxbackup -g data make DIRECTORY files; or.*: vxassist -g data removetag files vxbackup$'
-# Remedy: backup.overdue: vxbackup
-check "the volume's backups end" on b vxassist -g data removetag files vxbackup
-check "... and so does the warning" says b 0 ^OK
-check "a new backup replaces an old one" on a sh -ec 'vxassist -g data settag files vxbackup=1000; mkdir /tmp/backups
-	vxbackup -g data make /tmp/backups files'
-wait_for 20 "... and ends the warning too" says b 0 ^OK
-
 # ---- hooks ----
 check "hooks are installed, and a mail command that keeps its letters" on a bash -e <<'END'
 mkdir -p /run/hooks && cd /run/hooks
@@ -155,3 +128,30 @@ wait_for 20 "a names the disk and the node" says a 1 'Node b cannot access disk 
 # Remedy: path.hung: Repair the path
 check "it answers again" lab cont b hangdisk
 wait_for 40 "all is well" says b 0 ^OK
+
+# ---- a file system for one host ----
+V=/dev/vx/dsk/data/files
+check "ext4 is mounted on a" on a sh -ec "vxassist -g data make files 8m d3; mkfs.ext4 -q $V; mount $V /mnt"
+check "one mount is no problem" says b 0 ^OK
+wait_for 20 "b mounts it too, in a mount namespace of its own" on b unshare -m sh -ec \
+	"mount $V /mnt; setsid -f sleep 600 </dev/null >/dev/null 2>&1"
+for node in a b; do
+	check "$node calls that critical" says $node 2 '^CRITICAL: The ext4 file system of volume data/files .* on [ab] \(/mnt\) and on'
+done
+# Remedy: volume.mounted_twice: On each node
+check "it is unmounted on b" on b sh -ec 'nsenter -m -t "$(pgrep -xf "sleep 600")" umount /mnt'
+check "... and on a, checked, and made exclusive" on a sh -c "umount /mnt; fsck -fy $V; [ \$? -le 1 ] && vxvol -g data set exclusive=on files"
+check "two read-only mounts are no problem" on a sh -ec "vxvol -g data set exclusive=off files; mount -o ro $V /mnt"
+wait_for 20 "... so b mounts it that way" on b mount -o ro $V /mnt
+check "... and the status lists both" says a 0 '^\[true,true\]$' sh -c 'vxstatus -q && vxstatus --json | jq -c "[.volumes[].mounts[].read_only]"'
+check "both unmount it" on_all umount /mnt
+
+# ---- backups ----
+check "the last backup is old" on a vxassist -g data settag files vxbackup=1000
+check "the status warns" says b 1 'vxbackup -g data make DIRECTORY files; or.*: vxassist -g data removetag files vxbackup$'
+# Remedy: backup.overdue: vxbackup
+check "the volume's backups end" on b vxassist -g data removetag files vxbackup
+check "... and so does the warning" says b 0 ^OK
+check "a new backup replaces an old one" on a sh -ec 'vxassist -g data settag files vxbackup=1000; mkdir /tmp/backups
+	vxbackup -g data make /tmp/backups files'
+wait_for 20 "... and ends the warning too" says b 0 ^OK

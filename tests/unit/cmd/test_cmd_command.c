@@ -235,7 +235,7 @@ static const struct {
 	{ &vxdctl_tool, "vxdctl frobnicate", "unknown operation (mode, " },
 };
 
-START_TEST(test_unknown_verb)
+START_TEST(test_verb_is_suggested)
 {
 	ck_assert_int_eq(type(unknown_verbs[_i].tool, unknown_verbs[_i].line), 1);
 	ck_assert_msg(strstr(err_text, unknown_verbs[_i].advice) != NULL, "%s", err_text);
@@ -375,7 +375,7 @@ int main(void)
 	tcase_add_test(tcase, test_letters_that_mean_something_else);
 	tcase_add_test(tcase, test_unknown_verb);
 	tcase_add_loop_test(tcase, test_mistake, 0, VX_COUNT_OF(mistakes));
-	tcase_add_loop_test(tcase, test_unknown_verb, 0, VX_COUNT_OF(unknown_verbs));
+	tcase_add_loop_test(tcase, test_verb_is_suggested, 0, VX_COUNT_OF(unknown_verbs));
 	tcase_add_test(tcase, test_empty_word_and_too_many);
 	tcase_add_test(tcase, test_numbers);
 	tcase_add_test(tcase, test_long_and_negative_words);

@@ -114,7 +114,7 @@ START_TEST(a_column_moves_alone_and_is_split_if_need_be)
 	sample_do(s, "vxassist -g data make f1 500m d5");
 	sample_do(s, "vxassist -g data make f2 500m d6");
 	sample_refuse(s, "vxassist -g data move s !d3 d5", MSG_MOVE_NO_SPACE,
-		      "d5 has 1073152 free");
+		      "d5 has 524 MiB free");
 	sample_refuse(s, "vxassist -g data move s !d3 d4 d5", MSG_MOVE_NO_SPACE, "another column");
 	sample_do(s, "vxassist -g data move s !d3 d5 d6");
 	ck_assert_str_eq(space_disks(s, "s-02"), "d5 d6");
