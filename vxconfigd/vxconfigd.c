@@ -42,6 +42,7 @@
 
 struct configd_options {
 	bool foreground, debug, kill, reset;
+	const char *check_conf; /* the file to check instead of starting, or NULL */
 };
 
 struct configd_main {
@@ -52,6 +53,7 @@ struct configd_main {
 static void configd_usage(FILE *out)
 {
 	fputs("usage: vxconfigd [-f] [-D] [-k] [-r reset]\n"
+	      "       vxconfigd --check-conf FILE\n"
 	      "Keeps the configuration of the disk groups of this node; one of the three daemons of vxha.\n"
 	      "Started by the resource agent ocf:vxha:vxclust, or by hand after it was stopped; volumes\n"
 	      "and the cluster membership go on without it.\n\n"
@@ -60,6 +62,9 @@ static void configd_usage(FILE *out)
 	      "  -k, --kill         first stop the running vxconfigd, even if it hangs\n"
 	      "  -r, --reset reset  begin with nothing loaded: refused while the node is in a cluster\n"
 	      "                     or its vxiod serves a volume; a running vxconfigd is left alone\n"
+	      "      --check-conf FILE\n"
+	      "                     read FILE as vxha.conf, print its settings, and start nothing;\n"
+	      "                     the exit status is 1 if the daemons would refuse it\n"
 	      "  -h, --help         this text\n"
 	      "      --version      the version\n\n"
 	      "Exit status: 0 it runs; 2 wrong usage; 21 /var/lib/vxha/groups is damaged; otherwise it does not\n"
@@ -74,6 +79,7 @@ static int configd_parse(int argc, char **argv, struct configd_options *options)
 		{ "foreground", no_argument, NULL, 'f' }, { "debug", no_argument, NULL, 'D' },
 		{ "kill", no_argument, NULL, 'k' },	  { "reset", required_argument, NULL, 'r' },
 		{ "help", no_argument, NULL, 'h' },	  { "version", no_argument, NULL, 'v' },
+		{ "check-conf", required_argument, NULL, 'c' },
 		{ NULL, 0, NULL, 0 },
 	};
 	int option;
@@ -96,6 +102,9 @@ static int configd_parse(int argc, char **argv, struct configd_options *options)
 			}
 			configd_usage(stderr);
 			return -VX_E_USAGE;
+		case 'c':
+			options->check_conf = optarg;
+			break;
 		case 'h':
 			configd_usage(stdout);
 			return 1;
@@ -112,6 +121,30 @@ static int configd_parse(int argc, char **argv, struct configd_options *options)
 		return -VX_E_USAGE;
 	}
 	return 0;
+}
+
+/* Prints the settings that the daemons would take from the file. Returns the exit status. */
+static int configd_check_conf(const char *path)
+{
+	char reason[VX_REASON_MAX];
+	struct conf *conf;
+
+	if (conf_read(path, &conf, reason) != 0) {
+		fprintf(stderr, "vxconfigd: %s\n", reason);
+		return 1;
+	}
+	for (size_t i = 0; conf_warning(conf, i) != NULL; i++) {
+		fprintf(stderr, "vxconfigd: warning: %s\n", conf_warning(conf, i));
+	}
+	for (enum conf_key key = 0; key < CONF_COUNT; key++) {
+		if (key == CONF_mirror_timeout_s) {
+			printf("%s = %u\n", conf_key_name(key), conf_mirror_timeout_s(conf));
+		} else {
+			printf("%s = %s\n", conf_key_name(key), conf_get(conf, key));
+		}
+	}
+	conf_free(conf);
+	return daemon_told(CONFIGD_NAME);
 }
 
 /* Before the daemon's life begins: may wait. */
@@ -379,6 +412,9 @@ int main(int argc, char **argv)
 
 	if (rc != 0) {
 		return rc > 0 ? daemon_told(CONFIGD_NAME) : 2;
+	}
+	if (options.check_conf != NULL) {
+		return configd_check_conf(options.check_conf);
 	}
 	main_state = calloc(1, sizeof(*main_state));
 	if (main_state == NULL) {
