@@ -18,11 +18,13 @@ pcs resource create "$VOLUME-vol" ocf:vxha:vxvol \
 	op stop timeout=120s \
 	op monitor interval=20s timeout=30s \
 	meta resource-stickiness=100
+# The agent crypt reads the volume in each monitor, and would fail while vxha lets I/O wait. So it is only probed.
+# The interval 0 also keeps pcs from adding a recurring monitor.
 pcs resource create "$VOLUME-crypt" ocf:heartbeat:crypt \
 	encrypted_dev="/dev/vx/dsk/$DG/$VOLUME" crypt_dev="$VOLUME" crypt_type=luks2 key_file="$KEY_FILE" \
 	op start timeout=120s \
 	op stop timeout=120s \
-	op monitor interval=30s timeout=60s
+	op monitor interval=0s timeout=60s
 pcs resource create "$VOLUME-fs" ocf:heartbeat:Filesystem \
 	device="/dev/mapper/$VOLUME" directory="$DIRECTORY" fstype=xfs \
 	op start timeout=120s \

@@ -32,6 +32,12 @@ service_fails_over() {
 	fails_over "$@" && loses_disk_group "$1" "$(node_of "$1")"
 }
 
+# A monitor of the agent crypt reads the volume, so it would fail while I/O waits.
+vault_fails_over() {
+	equal "recurring monitors of LUKS" "$(value "count(//primitive[@type='crypt']//op[@name='monitor' and @interval!='0s'])")" 0 &&
+		service_fails_over vault-vol vault-crypt vault-fs
+}
+
 others_stay_mounted() {
 	equal policy "$(value "//nvpair[@name='no-quorum-policy']/@value")" freeze &&
 		equal colocation "$(value "//rsc_colocation[@rsc='gfs2-clone']/@with-rsc")" vxdg-data-clone &&
@@ -57,7 +63,7 @@ check "three members start" members_start
 example shared-group three-nodes "a failure restarts the group on one node" group_restarts
 example postgresql shared-group "the database fails over" service_fails_over db-vol db-fs db-ip db-server
 example nfs shared-group "the server fails over" service_fails_over nfs-vol nfs-fs nfs-server nfs-export nfs-ip
-example luks shared-group "the encrypted file system fails over" service_fails_over vault-vol vault-crypt vault-fs
+example luks shared-group "the encrypted file system fails over, and no monitor reads LUKS" vault_fails_over
 example gfs2 shared-group "the loss of a node unmounts nothing on the others" others_stay_mounted
 example libvirt shared-group "the guest migrates before its disk group stops" guest_migrates
 example two-sites postgresql "the database moves to the other site" site_is_lost
