@@ -141,6 +141,7 @@ soak: ## play days of production under Pacemaker, with a failure on each; DAYS=7
 check-ansible: ## run the playbooks of the Ansible collection against two nodes
 	+$(Q)$(again) lab-ready TEST_PACKAGES='ansible-core xfsprogs'
 	$(Q)tests/ansible/playbooks
+	$(Q)tests/ansible/local-disks
 
 # ---- benchmarks ----
 

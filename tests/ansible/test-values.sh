@@ -34,10 +34,11 @@ said() {
 
 mkdir -p "$WORK/bin" "$WORK/ansible_collections/vxha"
 cp -r "$TEST_DIR/../../packaging/ansible" "$WORK/ansible_collections/vxha/cluster"
-mock vxdg
+mock vxdg '{"groups": [{"name": "data"}]}'
 mock vxassist
-mock vxstatus '{"volumes": [{"group": "data", "name": "old"}]}'
+mock vxstatus '{"volumes": [{"group": "data", "name": "old", "state": "started"}]}'
 mock crm_attribute
+mock crm_mon '<result><resources><resource id="fence" role="Started"><node name="a"/></resource></resources></result>'
 mock cibadmin '<cib><primitive id="fence" type="fence_x"><instance_attributes>
 	<nvpair name="pcmk_reboot_action" value="off"/><nvpair name="ssl" value="false"/></instance_attributes></primitive></cib>'
 cat >"$WORK/play.yml" <<'END'

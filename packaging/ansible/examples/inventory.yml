@@ -2,9 +2,9 @@
 ---
 vxha:
   hosts:
-    n1:
-    n2:
-    n3:
+    n1: {vxha_node_address: 192.0.2.1}
+    n2: {vxha_node_address: 192.0.2.2}
+    n3: {vxha_node_address: 192.0.2.3}
   vars:
     vxha_package_file: /root/vxha_0.5.0-1+deb12_amd64.deb
     vxha_packages: [fence-agents, xfsprogs]

@@ -7,6 +7,16 @@
   gather_facts: false
   serial: 1
   tasks:
+    - name: Check the variables
+      ansible.builtin.validate_argument_spec:
+        argument_spec:
+          vxha_upgrade_package: {type: bool}
+          vxha_upgrade_restart: {type: bool}
+          vxha_upgrade_protocol: {type: bool}
+          vxha_upgrade_despite_warnings: {type: bool}
+          vxha_upgrade_wait_s: {type: int}
+          vxha_upgrade_stop_wait_s: {type: int}
+
     # vxstatus also reports a node that is no member, and a mirror that is being resynchronized.
     - name: Wait until the cluster is healthy
       ansible.builtin.command: vxstatus
@@ -32,10 +42,29 @@
 
     - name: Restart vxha on the node
       when: "'(deleted)' in vxha_programs.stdout or vxha_upgrade_restart | default(false) | bool"
+      vars:
+        vxha_stop_wait_s: "{{ vxha_upgrade_stop_wait_s | default(3600) | int }}"
       block:
+        # Releases before 0.5.0 lack the verb, which matters only if no package is installed.
+        - name: Wait until no other node needs the disks of this one
+          ansible.builtin.command: vxclustadm maystop --timeout {{ vxha_stop_wait_s }}
+          register: vxha_maystop
+          changed_when: false
+          failed_when: vxha_maystop.rc != 0 and "unknown verb" not in vxha_maystop.stderr
+
         - name: Put the node in standby, which moves its applications away
           ansible.builtin.shell: crm_standby --update on && crm_resource --wait --timeout 900s
           changed_when: true
+
+        # A stop that waits for a resync may go on after Pacemaker has reported its end.
+        - name: Wait until it has left the cluster
+          ansible.builtin.command: vxclustadm nodestate
+          register: vxha_state
+          until: "'state: out of cluster' in vxha_state.stdout"
+          retries: "{{ vxha_stop_wait_s | int // 5 + 1 }}"
+          delay: 5
+          changed_when: false
+          when: not ansible_check_mode
 
         - name: Bring it back
           ansible.builtin.shell: crm_standby --delete && crm_resource --wait --timeout 900s

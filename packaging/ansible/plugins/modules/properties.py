@@ -5,7 +5,7 @@ from xml.etree import ElementTree
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.vxha.cluster.plugins.module_utils.pacemaker import text_of
-from ansible_collections.vxha.cluster.plugins.module_utils.session import Session
+from ansible_collections.vxha.cluster.plugins.module_utils.session import CIB_NOT_CONNECTED, Session
 
 DOCUMENTATION = """
 module: properties
@@ -14,7 +14,7 @@ description: Run it on one node. Other properties stay as they are.
 author: vxha maintainers
 options:
   properties:
-    description: The names and their values.
+    description: The names and their values. A property whose value is null stays as it is.
     type: dict
     required: true
 """
@@ -37,11 +37,11 @@ commands:
 def main() -> None:
     module = AnsibleModule({"properties": {"type": "dict", "required": True}}, supports_check_mode=True)
     session = Session(module)
-    section = ElementTree.fromstring(session.require("cibadmin", "--query", "--scope", "crm_config"))
+    section = ElementTree.fromstring(session.require("cibadmin", "--query", "--scope", "crm_config", not_yet=CIB_NOT_CONNECTED))
     present = {pair.get("name"): pair.get("value") for pair in section.iter("nvpair")}
     for name, value in module.params["properties"].items():
         text = text_of(name, value)
-        if present.get(name) != text:
+        if value is not None and present.get(name) != text:
             session.change("crm_attribute", "--type", "crm_config", "--name", name, "--update", text)
     session.end()
 

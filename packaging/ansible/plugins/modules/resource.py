@@ -1,21 +1,24 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 from __future__ import annotations
 
+import re
+import time
 from typing import Any
+from xml.dom import minidom
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.vxha.cluster.plugins.module_utils.pacemaker import text_of
-from ansible_collections.vxha.cluster.plugins.module_utils.session import Session
+from ansible_collections.vxha.cluster.plugins.module_utils.pacemaker import failed_starts, read_status, text_of
+from ansible_collections.vxha.cluster.plugins.module_utils.session import CIB_NOT_CONNECTED, Session
 
 DOCUMENTATION = """
 module: resource
 short_description: Adds a resource to Pacemaker, with its constraints, in one change
 description:
   - Run it on one node. The operations get the time-outs that their agents advise.
-  - The module waits until the resource has started.
-  - It never changes or removes a resource, because that could restart an application.
+  - The module fails unless the resource runs in the end. If its start has failed before, Pacemaker tries once more.
+  - It never changes the parameters of a resource or removes one, because that could restart an application.
   - It fails if the resource exists with other parameters.
 author: vxha maintainers
 options:
@@ -46,6 +49,9 @@ options:
         description: Its parameters. They appear in logs, so give a password through a script or a file.
         type: dict
         default: {}
+      stop_timeout_s:
+        description: The least time-out of its stop. A shorter one is raised, which restarts nothing.
+        type: int
   meta:
     description: The meta attributes of a new resource.
     type: dict
@@ -75,6 +81,10 @@ commands:
 """
 
 WAIT = "900s"
+CLEANUP_WAIT_S = 15  # Pacemaker may be idle for a moment before it acts on a cleanup.
+NO_SUCH_AGENT = 105
+RUNNING_ROLES = ("Started", "Promoted", "Unpromoted", "Master", "Slave")
+SECONDS_OF_UNIT = {"": 1, "s": 1, "sec": 1, "m": 60, "min": 60, "h": 3600, "hr": 3600}
 FENCE_OPERATIONS = [{"name": "start", "timeout": "60s"}, {"name": "monitor", "timeout": "60s", "interval": "120s"}]
 
 
@@ -86,9 +96,10 @@ def add_pairs(parent: Element, tag: str, pairs: dict[str, Any]) -> None:
 
 
 def operations_of(session: Session, agent: str) -> list[dict[str, str]]:
+    metadata = session.require("crm_resource", "--show-metadata", agent, not_yet=NO_SUCH_AGENT)
     if agent.startswith("stonith:"):
         return FENCE_OPERATIONS
-    actions = ElementTree.fromstring(session.require("crm_resource", "--show-metadata", agent)).iter("action")
+    actions = ElementTree.fromstring(metadata).iter("action")
     return [action.attrib for action in actions if action.get("name") in ("start", "stop", "monitor")]
 
 
@@ -105,7 +116,25 @@ def make_primitive(session: Session, member: dict[str, Any]) -> Element:
                                name=advice["name"], interval=interval, timeout=advice["timeout"])
         if advice.get("depth", "0") != "0":
             add_pairs(operation, "instance_attributes", {"OCF_CHECK_LEVEL": advice["depth"]})
+    raise_stop_timeout(primitive, member["stop_timeout_s"])
     return primitive
+
+
+def raise_stop_timeout(primitive: Element, least_s: int | None) -> bool:
+    """Returns whether it has changed the element. It leaves a time-out in a form that it cannot read."""
+    if least_s is None:
+        return False
+    operations = primitive.find("operations")
+    if operations is None:
+        operations = SubElement(primitive, "operations")
+    stop = operations.find("op[@name='stop']")
+    if stop is None:
+        stop = SubElement(operations, "op", id=f"{primitive.get('id')}-stop-interval-0s", name="stop", interval="0s")
+    match = re.fullmatch(r"([0-9]+) *([a-z]*)", stop.get("timeout", "0"))
+    if match is None or match[2] not in SECONDS_OF_UNIT or int(match[1]) * SECONDS_OF_UNIT[match[2]] >= least_s:
+        return False
+    stop.set("timeout", f"{least_s}s")
+    return True
 
 
 def make_configuration(session: Session, params: dict[str, Any]) -> str:
@@ -125,20 +154,112 @@ def make_configuration(session: Session, params: dict[str, Any]) -> str:
     return ElementTree.tostring(root, encoding="unicode")
 
 
-def check_member(session: Session, member: dict[str, Any], present: Element | None) -> None:
+def same_value(present: str | None, wanted: str) -> bool:
+    """Both directories name the block device of a volume, so a change of compat leaves a mount valid."""
+    directories = ("/dev/vx/blk/", "/dev/vx/dsk/")
+    return present is not None and present.replace(*directories) == wanted.replace(*directories)
+
+
+def update_member(session: Session, member: dict[str, Any], present: Element | None) -> None:
     if present is None or present.get("type") != member["agent"].split(":")[-1]:
         session.fail(f"Pacemaker has a resource that uses an id of this one, but no {member['agent']} named {member['id']}. "
                      "Choose another name.")
     values = {pair.get("name"): pair.get("value") for pair in present.findall("instance_attributes/nvpair")}
     for name, value in member["params"].items():
-        if values.get(name) != text_of(name, value):
-            session.fail(f"Resource {member['id']} has another value for {name}. Changing that restarts it, "
-                         "so do it with pcs or crm, or correct the variable.")
+        if same_value(values.get(name), text_of(name, value)):
+            continue
+        if name == "diskgroup":
+            session.fail(f"Resource {member['id']} belongs to the disk group {values.get(name)}. Choose another id. "
+                         "In vxha_volumes, the option resource does that.")
+        session.fail(f"Resource {member['id']} has another value for {name}. Changing that restarts it, "
+                     "so do it with pcs or crm, or correct the variable.")
+    if raise_stop_timeout(present, member["stop_timeout_s"]):
+        session.change("cibadmin", "--replace", "--scope", "resources", "--xml-pipe",
+                       data=ElementTree.tostring(present, encoding="unicode"))
+        session.details.append(f"The stop of {member['id']} gets a time-out of {member['stop_timeout_s']} s.")
+
+
+class State:
+    """What Pacemaker reports about the primitives of one resource."""
+
+    def __init__(self, session: Session) -> None:
+        self.params = session.module.params
+        status = read_status(session)
+        if status is None:
+            session.fail("Pacemaker does not answer on this node. crm_mon -1 shows why.")
+        self.status = status
+        self.ids: list[str] = [member["id"] for member in self.params["members"]]
+        nodes = status.findall("nodes/node")
+        self.usable = {node.get("name", "") for node in nodes if (node.get("online"), node.get("standby")) == ("true", "false")}
+        self.absent = sorted({node.get("name", "") for node in nodes} - self.usable)
+
+    def instances(self, name: str) -> list[Element]:
+        return [item for item in self.status.iterfind("resources//resource") if item.get("id", "").split(":")[0] == name]
+
+    def nodes_of(self, name: str) -> set[str]:
+        return {node.get("name", "") for item in self.instances(name) for node in item.iter("node")
+                if item.get("role") in RUNNING_ROLES and item.get("failed") != "true" and item.get("pending") != "Starting"}
+
+    def lacks(self, name: str) -> set[str]:
+        """Returns the nodes on which Pacemaker could start the primitive, which is still missing there."""
+        running = self.nodes_of(name)
+        return self.usable - running if self.params["kind"] == "clone" or not running else set()
+
+    def is_complete(self) -> bool:
+        return all(self.nodes_of(name) and not self.lacks(name) for name in self.ids)
+
+    def failures(self) -> list[tuple[str, str, str]]:
+        """Returns the primitive, the node and the reason of each failed start that keeps a primitive from running."""
+        return [(name, node, reason) for name in self.ids for node, reason in sorted(failed_starts(self.status, name).items())
+                if node in self.lacks(name)]
+
+    def problem(self) -> str | None:
+        """A clone may be missing on a node without a failure, because a constraint can keep it away."""
+        stopped = [name for name in self.ids if not self.nodes_of(name)]
+        if self.failures():
+            return " ".join(f"Resource {name} has failed to start on {node}: {reason.rstrip('.')}."
+                            for name, node, reason in self.failures())
+        if not stopped:
+            return None
+        if any(item.get("target_role", "").lower() == "stopped" for item in self.instances(stopped[0])):
+            return f"Resource {stopped[0]} is disabled. Enable it with pcs or crm, or take it out of the variables."
+        absent = f" These nodes are in standby or offline: {', '.join(self.absent)}." if self.absent else ""
+        return f"Resource {stopped[0]} is configured, but has not started.{absent} crm_mon -1rf shows why."
+
+
+def settle(session: Session) -> State:
+    session.run("crm_resource", "--wait", "--timeout", WAIT)
+    return State(session)
+
+
+def start_again(session: Session, state: State) -> State:
+    """The cause of a failed start may have been removed since, and Pacemaker would not try again for minutes."""
+    for name, node, _ in state.failures():
+        session.change("crm_resource", "--cleanup", "--resource", name, "--node", node)
+    deadline = time.monotonic() + CLEANUP_WAIT_S
+    while True:
+        time.sleep(1)
+        state = settle(session)
+        if state.is_complete() or state.failures() or time.monotonic() > deadline:
+            return state
+
+
+def require_running(session: Session, is_new: bool) -> None:
+    if str(session.module.params["meta"].get("target-role")).lower() == "stopped":
+        return
+    state = settle(session) if is_new else State(session)
+    if not is_new and not state.is_complete() and not session.module.check_mode:
+        state = settle(session)
+        if state.failures():
+            state = start_again(session, state)
+    problem = state.problem()
+    if problem is not None:
+        session.fail(problem)
 
 
 def main() -> None:
     member = {"id": {"type": "str", "required": True}, "agent": {"type": "str", "required": True},
-              "params": {"type": "dict", "default": {}}}
+              "params": {"type": "dict", "default": {}}, "stop_timeout_s": {"type": "int"}}
     module = AnsibleModule({
         "id": {"type": "str", "required": True},
         "kind": {"type": "str", "choices": ["primitive", "clone", "group"], "default": "primitive"},
@@ -147,19 +268,18 @@ def main() -> None:
         "after": {"type": "str"},
     }, supports_check_mode=True)
     session, params = Session(module), module.params
-    section = ElementTree.fromstring(session.require("cibadmin", "--query", "--scope", "resources"))
+    section = ElementTree.fromstring(session.require("cibadmin", "--query", "--scope", "resources", not_yet=CIB_NOT_CONNECTED))
     present = {element.get("id"): element for element in section.iter()}
-    ids = [member["id"] for member in params["members"]]
-    if any(name in present for name in [params["id"], *ids]):
+    is_new = not any(name in present for name in [params["id"], *(member["id"] for member in params["members"])])
+    if is_new:
+        configuration = make_configuration(session, params)
+        session.change("cibadmin", "--modify", "--allow-create", "--scope", "configuration", "--xml-pipe", data=configuration)
+        session.details.append(minidom.parseString(configuration).toprettyxml(indent="  ").split("\n", 1)[1])
+    else:
         for wanted in params["members"]:
-            check_member(session, wanted, present.get(wanted["id"]))
-        session.end()
-    session.change("cibadmin", "--modify", "--allow-create", "--scope", "configuration", "--xml-pipe",
-                   data=make_configuration(session, params))
-    if not module.check_mode:
-        session.run("crm_resource", "--wait", "--timeout", WAIT)
-        if not session.attempt("crm_resource", "--resource", ids[-1], "--locate", "--quiet")[1].strip():
-            session.fail(f"Resource {ids[-1]} is configured, but has not started. crm_mon -1rf shows why.")
+            update_member(session, wanted, present.get(wanted["id"]))
+    if not (is_new and module.check_mode):
+        require_running(session, is_new)
     session.end()
 
 

@@ -8,7 +8,9 @@ import time
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.vxha.cluster.plugins.module_utils.session import Session
+from ansible_collections.vxha.cluster.plugins.module_utils.disks import list_disks
+from ansible_collections.vxha.cluster.plugins.module_utils.session import VXCONFIGD_NOT_RUNNING, Session
+from ansible_collections.vxha.cluster.plugins.module_utils.sizes import SECTOR_BYTES, SIZE_FORM, sectors_of
 
 DOCUMENTATION = """
 module: volume
@@ -16,6 +18,7 @@ short_description: Makes a volume of vxha, grows it, and adds mirrors
 description:
   - Run it on one node. If the volume has a mounted file system, that must be the node which has it mounted.
   - It takes nothing away unless I(shrink) or I(state) says so. It makes a file system only in a volume that it has made itself.
+  - It fails if the volume is stopped. In check mode it asks the utilities with C(--dry-run).
 author: vxha maintainers
 options:
   group:
@@ -56,9 +59,17 @@ options:
     type: str
     choices: [ext4, xfs]
   shrink:
-    description: Allows a smaller size and fewer mirrors. Without I(fstype), the data beyond the new end is lost.
+    description:
+      - Allows a smaller size and fewer mirrors.
+      - An unmounted ext4 shrinks with its volume, and any other content that C(blkid) recognizes is refused.
+      - Of a volume without such content, the data beyond the new end is lost.
     type: bool
     default: false
+  group_pending:
+    description:
+      - For check mode, whether an earlier task would make the group or add disks to it. Then no dry run can tell the result.
+      - Without this option, only a group that does not exist counts as pending.
+    type: bool
 """
 
 EXAMPLES = """
@@ -81,9 +92,10 @@ commands:
 
 # A new volume has this tag until it has its file system, so that a later run finishes an interrupted one.
 MKFS_TAG = "ansible-mkfs"
-ROUNDING_BYTES = 4 << 20  # vxassist rounds a length up to whole stripes.
+ROUNDING_SECTORS = 8192  # vxassist rounds a length up to whole stripes.
 DEVICE_WAIT_S = 60
 BLKID_FOUND_NOTHING = 2
+FILE_SYSTEMS = ("ext2", "ext3", "ext4", "xfs", "gfs2")  # vxresize shrinks these, or says why it cannot.
 MODE_MAX = 0o777
 
 
@@ -93,20 +105,40 @@ class Volume:
         self.wanted: dict[str, Any] = session.module.params
         self.name: str = self.wanted["name"]
 
-    def change(self, program: str, *words: str) -> None:
-        self.session.change(program, "-g", self.wanted["group"], *words)
+    def change(self, program: str, *words: str, dry_run: bool = True) -> None:
+        """A command that builds on an earlier one of this task has no dry run."""
+        if dry_run and self.session.module.check_mode and self.wanted["group_pending"]:
+            self.session.module.warn(f"Check mode cannot tell whether the changes of volume {self.name} would succeed, "
+                                     f"because the disk group {self.wanted['group']} has to change first.")
+            dry_run = False
+        self.session.change(program, "-g", self.wanted["group"], *words, dry_run=dry_run)
+
+    def has_group(self) -> bool:
+        """Fails unless the group is imported, or a missing one is no obstacle."""
+        name = self.wanted["group"]
+        groups = json.loads(self.session.require("vxdg", "--json", "list", not_yet=VXCONFIGD_NOT_RUNNING))["groups"]
+        if any(group["name"] == name for group in groups):
+            return True
+        if any(disk["group"] == name for disk in list_disks(self.session)):
+            self.session.fail(f"Volume {self.name}: the disk group {name} is not imported on this node.")
+        if self.wanted["state"] == "absent":
+            return False
+        if not self.session.module.check_mode or self.wanted["group_pending"] is False:
+            self.session.fail(f"Volume {self.name}: there is no disk group {name}.")
+        self.wanted["group_pending"] = True
+        return False
 
     def find(self) -> dict[str, Any] | None:
         """vxstatus has the number of mirrors that a volume should have, whatever its layout and its health."""
-        self.session.require("vxdg", "list", self.wanted["group"])
         volumes = json.loads(self.session.attempt("vxstatus", "--json")[1])["volumes"]
         return next((item for item in volumes if (item["group"], item["name"]) == (self.wanted["group"], self.name)), None)
 
-    def wanted_bytes(self) -> int:
-        match = re.fullmatch(r"([0-9]+(?:\.[0-9]+)?)([kmgt])", self.wanted["size"] or "", re.IGNORECASE)
-        if match is None:
-            self.session.fail(f"Volume {self.name}: size needs a number with the unit k, m, g or t, such as 10g.")
-        return int(float(match[1]) * (1 << 10 * (1 + "kmgt".index(match[2].lower()))))
+    def info(self) -> dict[str, Any]:
+        info: dict[str, Any] = self.session.query("vxinfo", "-g", self.wanted["group"], self.name)["volumes"][0]
+        return info
+
+    def wanted_sectors(self) -> int:
+        return sectors_of(self.wanted["size"] or "") or self.session.fail(f"Volume {self.name}: {SIZE_FORM}")
 
     def check_mode_attribute(self, exists: bool) -> None:
         """YAML gives 416 for both 0640 and 416. No valid mode gives a number above 511, so 640 was typed as such."""
@@ -138,7 +170,7 @@ class Volume:
         words = [f"{key}={['off', 'on'][value] if isinstance(value, bool) else value}" for key, value in attributes.items()]
         if self.wanted["fstype"]:
             words += ["block=on", f"tag={MKFS_TAG}"]
-        self.change("vxassist", "make", self.name, str(self.wanted_bytes() // 512), *words, *self.wanted["disks"])
+        self.change("vxassist", "make", self.name, str(self.wanted_sectors()), *words, *self.wanted["disks"])
 
     def needs_file_system(self) -> bool:
         names = self.session.run("vxassist", "-g", self.wanted["group"], "list", f"tag={MKFS_TAG}").split()
@@ -153,27 +185,53 @@ class Volume:
             time.sleep(0.2)
         if self.session.module.check_mode or self.session.attempt("blkid", "--probe", device)[0] == BLKID_FOUND_NOTHING:
             self.session.change(f"mkfs.{self.wanted['fstype']}", "-q", device)
-        self.change("vxassist", "removetag", self.name, MKFS_TAG)
+        self.change("vxassist", "removetag", self.name, MKFS_TAG, dry_run=False)
 
     def may_shrink(self, what: str) -> bool:
         if not self.wanted["shrink"]:
             self.session.module.warn(f"Volume {self.name} has {what} than declared. It stays so without shrink: true.")
         return bool(self.wanted["shrink"])
 
-    def resize(self, present_bytes: int) -> None:
-        wanted_bytes = self.wanted_bytes()
-        sectors = str(wanted_bytes // 512)
-        if wanted_bytes > present_bytes:
-            verb = ["vxresize", "-x"] if self.wanted["fstype"] else ["vxassist", "growto"]
-            self.change(*verb, self.name, sectors, *self.wanted["disks"])
-        elif wanted_bytes + ROUNDING_BYTES <= present_bytes and self.may_shrink("more space"):
-            verb = ["vxresize", "-s"] if self.wanted["fstype"] else ["vxassist", "-f", "shrinkto"]
-            self.change(*verb, self.name, sectors)
+    def content(self) -> str:
+        """Returns the type of what the volume holds, or "" if blkid recognizes nothing."""
+        device = self.info()["device"]
+        try:  # blkid also reports "nothing" for a device that it cannot read.
+            with open(device, "rb") as volume:
+                volume.read(SECTOR_BYTES)
+        except OSError as error:
+            self.session.fail(f"Volume {self.name} is not shrunk, because this node cannot read what it holds: {error.strerror}. "
+                              "Close the volume on all nodes.")
+        status, out, err = self.session.attempt("blkid", "--probe", "--output", "export", device)
+        if status == BLKID_FOUND_NOTHING:
+            return ""
+        if status != 0:
+            self.session.fail(f"Volume {self.name} is not shrunk, because blkid cannot tell what it holds: {err.strip()}")
+        tags = dict(line.split("=", 1) for line in out.splitlines() if "=" in line)
+        return tags.get("TYPE") or "a partition table"
 
-    def set_mirrors(self, present: dict[str, Any]) -> None:
+    def shrink(self, sectors: int) -> None:
+        content = self.wanted["fstype"] or self.content()
+        if content and content not in FILE_SYSTEMS:
+            self.session.fail(f"Volume {self.name} is not shrunk, because it holds {content}. Shrink that first, and then "
+                              f"run: vxassist -g {self.wanted['group']} -f shrinkto {self.name} {self.wanted['size']}")
+        verb = ["vxresize", "-s"] if content else ["vxassist", "-f", "shrinkto"]
+        self.change(*verb, self.name, str(sectors))
+
+    def resize(self, present_sectors: int) -> bool:
+        """Returns whether it has freed space."""
+        sectors = self.wanted_sectors()
+        if sectors > present_sectors:
+            verb = ["vxresize", "-x"] if self.wanted["fstype"] else ["vxassist", "growto"]
+            self.change(*verb, self.name, str(sectors), *self.wanted["disks"])
+        elif sectors + ROUNDING_SECTORS <= present_sectors and self.may_shrink("more space"):
+            self.shrink(sectors)
+            return True
+        return False
+
+    def set_mirrors(self, present: dict[str, Any], has_shrunk: bool) -> None:
         more = self.wanted["mirrors"] - present["mirrors"]
         if more > 0:
-            self.change("vxassist", "mirror", self.name, f"nmirror={more}", *self.wanted["disks"])
+            self.change("vxassist", "mirror", self.name, f"nmirror={more}", *self.wanted["disks"], dry_run=not has_shrunk)
         if more > 0 and present["logs"] == 0 and present["mirrors"] == 1:
             self.add_log()
         if more < 0 and self.may_shrink("more mirrors"):
@@ -182,7 +240,7 @@ class Volume:
     def add_log(self) -> None:
         now = self.find()
         if now is not None and now["logs"] == 0:
-            self.change("vxassist", "addlog", self.name, *self.wanted["disks"])
+            self.change("vxassist", "addlog", self.name, *self.wanted["disks"], dry_run=False)
 
     def set_exclusive(self) -> None:
         record = self.session.query("vxprint", "-g", self.wanted["group"], "-v", self.name)["groups"][0]["records"][0]
@@ -190,12 +248,14 @@ class Volume:
             self.change("vxvol", "set", f"exclusive={'on' if self.wanted['exclusive'] else 'off'}", self.name)
 
     def declare(self) -> None:
-        present = self.find()
+        present = self.find() if self.has_group() else None
         if self.wanted["state"] == "absent":
             if present is not None:
                 self.change("vxassist", "remove", "volume", self.name)
             return
         self.check_mode_attribute(exists=present is not None)
+        if present is not None and present["state"] == "stopped":
+            self.session.fail(f"Volume {self.name} is stopped. vxvol -g {self.wanted['group']} start {self.name} starts it.")
         if present is None:
             self.check_text_attributes()
             self.make()
@@ -203,10 +263,9 @@ class Volume:
             self.make_file_system()
         if present is None:
             return
-        if self.wanted["size"] is not None:
-            self.resize(present["size_bytes"])
+        has_shrunk = self.wanted["size"] is not None and self.resize(present["size_bytes"] // SECTOR_BYTES)
         if self.wanted["mirrors"] is not None:
-            self.set_mirrors(present)
+            self.set_mirrors(present, has_shrunk)
         if self.wanted["exclusive"] is not None:
             self.set_exclusive()
 
@@ -223,6 +282,7 @@ def main() -> None:
         "exclusive": {"type": "bool"},
         "fstype": {"type": "str", "choices": ["ext4", "xfs"]},
         "shrink": {"type": "bool", "default": False},
+        "group_pending": {"type": "bool"},
     }, supports_check_mode=True)
     session = Session(module)
     if module.params["mirrors"] is not None and module.params["mirrors"] < 1:

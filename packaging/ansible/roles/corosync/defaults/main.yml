@@ -5,3 +5,7 @@ vxha_token_ms: 10000
 # Of each node. The name must be its host name, and the address that of the cluster's network.
 vxha_node_name: "{{ inventory_hostname_short }}"
 vxha_node_address: "{{ inventory_hostname }}"
+# Its address on a second link, which the data of local disks prefer. Set it for all nodes or for none.
+vxha_node_data_address: ""
+# Whether the role opens the ports of the cluster in a running firewalld.
+vxha_manage_firewall: "{{ vxha_node_data_address != '' }}"

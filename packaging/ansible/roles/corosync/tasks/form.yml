@@ -1,19 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 ---
-- name: Refuse to change a cluster that exists
-  ansible.builtin.assert:
-    that: vxha_node.sum in ["", lookup("ansible.builtin.template", "corosync.conf.j2") | hash("sha1")]
-    fail_msg: >-
-      This node is in a cluster with another corosync.conf, and other nodes of the play are in none.
-      Add them by hand first, as examples/procedures/add-node.md shows.
-    quiet: true
-
-- name: Refuse to form a cluster of only some of the nodes
-  ansible.builtin.assert:
-    that: ansible_play_hosts_all | length == groups[vxha_hosts | default("vxha")] | length
-    fail_msg: Some nodes are in no cluster yet. Run the playbook without --limit.
-    quiet: true
-
 - name: Configure the nodes that are in no cluster
   when: vxha_node.sum == "" and not ansible_check_mode
   block:
@@ -22,6 +8,7 @@
         name: "{{ item }}"
         state: stopped
       loop: [pacemaker, corosync]
+      when: vxha_corosync.systemd
 
     - name: Remove its empty configuration
       ansible.builtin.command: find /var/lib/pacemaker/cib -type f -delete

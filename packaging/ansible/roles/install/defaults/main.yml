@@ -4,7 +4,7 @@
 vxha_package_file: ""
 # Further packages, such as a fence agent or xfsprogs.
 vxha_packages: []
-# Keys of vxha.conf. Keys that are not named here stay as they are.
+# Keys of vxha.conf. The value null removes a key, and keys that are not named here stay as they are.
 vxha_conf: {}
 # The playbook upgrade sets this. Otherwise an installed vxha is left alone.
 vxha_upgrade: false

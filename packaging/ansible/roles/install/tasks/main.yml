@@ -1,5 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 ---
+- name: Check the variables
+  ansible.builtin.include_tasks: validate.yml
+  when: not vxha_validated | default(false)
+
 - name: Look for vxha
   ansible.builtin.stat:
     path: /usr/sbin/vxconfigd
@@ -15,10 +19,5 @@
   when: vxha_packages | length > 0
 
 - name: Set the keys of vxha.conf, which the daemons read at their next start
-  ansible.builtin.lineinfile:
-    path: /etc/vxha/vxha.conf
-    regexp: '^\s*{{ item.key | regex_escape }}\s*='
-    line: "{{ item.key }} = {{ item.value | ternary('yes', 'no') if item.value is boolean else item.value }}"
-    create: true
-    mode: "0644"
-  loop: "{{ vxha_conf | dict2items }}"
+  vxha.cluster.conf:
+    settings: "{{ vxha_conf }}"

@@ -1,20 +1,25 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 ---
+- name: Check the variables
+  ansible.builtin.include_tasks: validate.yml
+  when: not vxha_validated | default(false)
+
 - name: Configure the cluster
   when: vxha_manage_resources | bool and inventory_hostname == ansible_play_batch[0]
   block:
-    - name: Wait for Pacemaker
-      ansible.builtin.command: crmadmin --dc_lookup --timeout 10000
+    # crmadmin --dc_lookup would never get an answer if it asked before the election of a controller.
+    - name: Wait until Pacemaker has a controller and quorum
+      ansible.builtin.command: crm_mon --one-shot --exclude all --include dc,nodes
       register: vxha_controller
-      until: vxha_controller.rc == 0
-      retries: 30
-      delay: 5
+      until: "'partition with quorum' in vxha_controller.stdout"
+      retries: 60
+      delay: 3
       changed_when: false
       when: not ansible_check_mode
 
     - name: Set the properties of the cluster
       vxha.cluster.properties:
-        properties: "{{ vxha_cluster_properties }}"
+        properties: "{{ vxha_base_properties | combine(vxha_cluster_properties) }}"
 
     - name: Declare the fence devices
       vxha.cluster.resource:
@@ -40,26 +45,50 @@
           interleave: "true"
           failure-timeout: 120s
 
-- name: Wait until the node is a member
-  ansible.builtin.command: vxclustadm nodestate
+- name: Wait until the node is a member, unless it is in standby
+  vxha.cluster.member:
   register: vxha_state
-  until: "'state: cluster member' in vxha_state.stdout"
-  retries: 100
-  delay: 3
-  changed_when: false
-  failed_when: "'state: cluster member' not in vxha_state.stdout"
-  when: not ansible_check_mode
+
+- name: Refuse to go on if all nodes are in standby
+  ansible.builtin.fail:
+    msg: All nodes of the play are in standby, so none can make a change. Bring one back with pcs node unstandby.
+  when: vxha_awake_hosts | length == 0
+
+# Check mode may find no member, because it has not started vxha.
+- name: Choose the node that makes the changes
+  ansible.builtin.set_fact:
+    vxha_leader: "{{ (vxha_active_hosts + vxha_awake_hosts)[0] }}"
+
+- name: Set up and export the local disks
+  vxha.cluster.export:
+    devices: "{{ vxha_groups | vxha.cluster.local_devices(inventory_hostname) }}"
+  register: vxha_exports
+  when: not vxha_state.standby and vxha_groups | vxha.cluster.local_devices(inventory_hostname) | length > 0
 
 - name: Declare the disk groups
-  when: inventory_hostname == ansible_play_batch[0]
+  when: inventory_hostname == vxha_leader
   block:
     - name: Make the disk groups, and add their disks
       vxha.cluster.diskgroup:
         name: "{{ item.name }}"
-        disks: "{{ item.disks }}"
+        disks: "{{ item.disks | vxha.cluster.with_disk_ids(hostvars) }}"
       loop: "{{ vxha_groups }}"
       loop_control:
         label: "{{ item.name }}"
+      register: vxha_group_results
+
+    # A node with exported disks stops only when no resync reads from them.
+    - name: Give the stop of vxha the time of a resync
+      vxha.cluster.resource:
+        id: vxclust-clone
+        kind: clone
+        members:
+          - id: vxclust
+            agent: ocf:vxha:vxclust
+            stop_timeout_s: "{{ vxha_stop_timeout_s }}"
+      when:
+        - vxha_manage_resources | bool
+        - vxha_group_results.results | selectattr("fss", "defined") | selectattr("fss") | list | length > 0
 
     - name: Let Pacemaker activate them
       vxha.cluster.resource:
@@ -80,12 +109,6 @@
         label: "{{ item.name }}"
       when: vxha_manage_resources | bool
 
-- name: List the mount points
-  ansible.builtin.command: findmnt --list --noheadings --output TARGET
-  register: vxha_mounts
-  changed_when: false
-  check_mode: false
-
 # A file system grows on the node that has it mounted.
 - name: Declare the volumes
   vxha.cluster.volume:
@@ -99,38 +122,43 @@
     exclusive: "{{ true if 'mount' in item else item.exclusive | default(omit) }}"
     fstype: "{{ item.fstype | default(omit) }}"
     shrink: "{{ item.shrink | default(omit) }}"
+    group_pending: "{{ item.group in vxha_changed_groups }}"
   vars:
+    vxha_changed_groups: >-
+      {{ hostvars[vxha_leader].vxha_group_results.results | select('changed') | map(attribute='item.name') | list }}
     vxha_mounters: >-
-      {{ ansible_play_batch | map('extract', hostvars) | selectattr('vxha_mounts.stdout_lines', 'contains', item.mount | default(''))
+      {{ ansible_play_batch | map('extract', hostvars) | selectattr('vxha_state.mounts', 'contains', item.mount | default(''))
       | map(attribute='inventory_hostname') | list }}
-  when: inventory_hostname == (vxha_mounters + ansible_play_batch)[0]
+  when: inventory_hostname == (vxha_mounters + [vxha_leader])[0]
   loop: "{{ vxha_volumes }}"
   loop_control:
     label: "{{ item.group }}/{{ item.name }}"
 
 - name: Let Pacemaker mount the file systems
   vxha.cluster.resource:
-    id: "{{ item.name }}"
+    id: "{{ vxha_resource }}"
     kind: group
     members:
-      - id: "{{ item.name }}-vol"
+      - id: "{{ vxha_resource }}-vol"
         agent: ocf:vxha:vxvol
         params:
           diskgroup: "{{ item.group }}"
           volume: "{{ item.name }}"
-      - id: "{{ item.name }}-fs"
+      - id: "{{ vxha_resource }}-fs"
         agent: ocf:heartbeat:Filesystem
         params:
-          device: /dev/vx/dsk/{{ item.group }}/{{ item.name }}
+          device: "{{ vxha_device_directory }}/{{ item.group }}/{{ item.name }}"
           directory: "{{ item.mount }}"
           fstype: "{{ item.fstype }}"
     meta:
       resource-stickiness: "100"
       failure-timeout: 300s
     after: vxdg-{{ item.group }}-clone
+  vars:
+    vxha_resource: "{{ item.resource | default(item.name) }}"
   loop: "{{ vxha_volumes | selectattr('mount', 'defined') | list }}"
   loop_control:
     label: "{{ item.group }}/{{ item.name }}"
   when:
-    - vxha_manage_resources | bool and inventory_hostname == ansible_play_batch[0]
+    - vxha_manage_resources | bool and inventory_hostname == vxha_leader
     - item.state | default("present") == "present"

@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+---
+- name: Check the groups, the volumes and the ids of their resources
+  ansible.builtin.assert:
+    that: vxha_errors | length == 0
+    fail_msg: "{{ vxha_errors | join(' ') }}"
+    quiet: true
+  vars:
+    vxha_errors: >-
+      {{ vxha_groups | vxha.cluster.storage_errors(vxha_volumes, vxha_fence_devices, groups['all'], vxha_manage_resources | bool) }}
