@@ -26,7 +26,6 @@
 #include "vxconfigd/cmd/image/backup_layout.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/json.h"
-#include "vxconfigd/cmd/print/unit.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/record/record.h"
 
@@ -551,7 +550,7 @@ static void backup_tell(const struct backup_run *run, struct json_object *backup
 		fact_text(backup, "reason"));
 	if (!run->is_dry) {
 		fprintf(run->io->out, ". It takes %s",
-			unit_format(backup_bytes(backup) / VX_SECTOR, 'h').text);
+			size_format(backup_bytes(backup) / VX_SECTOR).text);
 	}
 	fputs(".\n", run->io->out);
 	if (!run->is_dry && fact_number(backup, "number") == 1) {

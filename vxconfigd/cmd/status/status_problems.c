@@ -629,8 +629,7 @@ static void judge_backup(struct judge *judge, const struct json_object *volume)
 	if (fact_flag(volume, "backup_failed")) {
 		problem(judge, WARNING, "backup.failed", volume,
 			"The last backup of volume %s/%s has failed.", group, name);
-		remedy(judge, "Repeat it, which prints the cause: vxbackup -g %s make DIRECTORY %s",
-		       group, name);
+		remedy(judge, "Repeat it, which prints the cause: vxbackup make DIRECTORY");
 	}
 	if (fact_number(volume, "backup_age_s") > BACKUP_OVERDUE_S) {
 		problem(judge, WARNING, "backup.overdue", volume,
