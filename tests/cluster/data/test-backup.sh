@@ -134,7 +134,7 @@ check "... and a timer leaves it to the first" output_has 'another vxbackup' on 
 lab kill a vxbackup TERM
 check "a signal ends the backup" not wait $stalled
 check "... which cleans up" eval "snapshots_are 1 && test ! -e $BACKUPS/vxbackup.partial"
-# Remedy: backup.failed: vxbackup make
+# Remedy: backup.failed: Repeat it
 check "... and the status reports the failure" fails_with 'last backup of volume data/one has failed' a sh -c 'vxstatus -q >&2'
 after_qemu_io "dd if=/dev/zero of=\$(ls $RAW/vxb-*-3-1) bs=4k count=1 conv=notrunc,fsync status=none"
 check "a write to the new snapshot fails the backup" fails_with 'its snapshot was written to' a env "$HOOKED" vxbackup make "$BACKUPS"
@@ -237,7 +237,7 @@ check "a restore fails" fails_with 'only partly restored' a env "$HOOKED" vxback
 check "nobody reads that volume" on a sh -c "! head -c 512 $RAW/rich && test ! -e /dev/vx/dsk/data/rich &&
 	qemu-io -r -f raw -c 'read 0 4096' 'nbd+unix:///data/rich?socket=/run/vxha/nbd.sock' 2>&1 | grep 'not permitted'"
 check "... or backs it up" fails_with 'only partly restored' a vxbackup make "$BACKUPS"
-# Remedy: backup.restoring: vxbackup restore
+# Remedy: backup.restoring: Unless
 check "the status says so" fails_with 'restore of backup 1 is unfinished' a sh -c 'vxstatus -q >&2'
 check "the same command finishes it" on a vxbackup restore "$BACKUPS" backup=1
 check_is "... with the data" "$data" "$(sum_of rich)"
