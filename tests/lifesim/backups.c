@@ -21,6 +21,7 @@
 
 #define ROOT "/backups/"
 #define EXACT "exact" /* In this directory, a script vouches for blocks that the model lacks. */
+#define IMAGE_MAX_BYTES (UINT64_C(1) << 30) /* more than all disks hold */
 #define PIECE_BYTES (UINT64_C(64) * VX_BLOCK)
 
 struct image {
@@ -68,10 +69,11 @@ WRAP(void, image_catch_signals, void)
 /* The image is cut or filled with zeroes to that length. */
 static struct image image_load(const char *path, uint64_t length)
 {
-	const struct image image = { calloc(1, length), length };
+	const struct image image = { calloc(1, MIN(length, IMAGE_MAX_BYTES)),
+				     MIN(length, IMAGE_MAX_BYTES) };
 	FILE *file = path != NULL ? fopen(path, "re") : NULL;
 
-	if (path != NULL && (file == NULL || fread(image.bytes, 1, length, file) == 0)) {
+	if (path != NULL && (file == NULL || fread(image.bytes, 1, image.length, file) == 0)) {
 		world_fail("BACKUP the image %s cannot be read", path);
 	}
 	if (file != NULL) {

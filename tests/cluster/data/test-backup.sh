@@ -49,7 +49,10 @@ has_tag() {	# has_tag VOLUME NAME
 
 # Prints what a restore must bring back.
 settings_of() {
-	on a vxbackup -g data --json make "$(mktemp -d -p "$WORK")" "$1" |
+	local directory
+
+	directory=$(mktemp -d -p "$WORK")
+	on a vxbackup -g data --json make "$directory" "$1" |
 		jq -cS '.volumes[0] | del(.name, .guid, .snapshot, .snapshot_id, .checkpoint, .crc32c, .image_bytes)'
 }
 
