@@ -239,7 +239,9 @@ void handover_open(const Vx__Config *found, struct disk_stamp stored,
 	for_each_plex (plex, config) {
 		const Vx__Plex *old = plex_before_loss(found, plex);
 
-		if ((old == NULL || plex->since == 0) && !plex_waits_for_host(config, plex)) {
+		/* T34 needs the logs of a mirror too. */
+		if ((old == NULL || (plex->since == 0 && !plex_is_valid_log(old))) &&
+		    !plex_waits_for_host(config, plex)) {
 			continue;
 		}
 		if (was_closed && plex_has_handed_over(config, plex, last.next_rid) &&
