@@ -36,7 +36,8 @@ bool peer_has_links(const Vx__Peer *peer)
 	return peer != NULL && peer->exports != NULL && peer->exports->has_links;
 }
 
-/* V199: a node without a view knows no protocol, so it goes by what came through Corosync. */
+/* V199: a node without a view knows no protocol. It spares only a peer that has announced itself as
+ * one of release 0.4.0. */
 static bool encryption_is_wanted(const struct network *network, const Vx__Peer *peer)
 {
 	const Vx__View *view = network->env.view(network->env.ctx);
@@ -44,7 +45,10 @@ static bool encryption_is_wanted(const struct network *network, const Vx__Peer *
 	if (network->peers->encryption != VX__ENCRYPTION__ENCRYPTION_AUTO) {
 		return network->peers->encryption == VX__ENCRYPTION__ENCRYPTION_ON;
 	}
-	return view != NULL ? view->protocol >= VX_PROTOCOL_DATA_LINKS : peer_has_links(peer);
+	if (view != NULL) {
+		return view->protocol >= VX_PROTOCOL_DATA_LINKS;
+	}
+	return peer == NULL || peer->exports == NULL || peer_has_links(peer);
 }
 
 struct connection_terms terms_now(const struct network *network, const Vx__Peer *peer,
