@@ -12,7 +12,9 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/local.h"
 #include "tests/lifesim/tally.h"
+#include "tests/lifesim/wrap.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/plan/plan_event.h"
 
 /* The damage of a bad sector lasts, so damage.h judges it. */
 #define DISK_FAULTS ~(FAULTS_HARMLESS | 1u << FAULT_sector | 1u << FAULT_decay)
@@ -69,13 +71,28 @@ static bool growth_may_fail(const Vx__Config *config, const Vx__Vol *cache)
 	       damage_takes_config(config, disks) || !damage_spares_volume(config, cache);
 }
 
+/* Only the master knows the free space, because vxiod gets no dissociated plexes. */
+static uint64_t cache_without_room;
+
+WRAP(int, plan_instant_event, const Vx__Config *config, const struct plan_env *env,
+     const Vx__IodInstant *event, struct plan **out_plan)
+{
+	const Vx__Vol *cache = config_vol_rid(config, event->vol_rid);
+	const int error = __real_plan_instant_event(config, env, event, out_plan);
+
+	if (error == 0) {
+		cache_without_room = copies_have_room(config, cache) ? 0 : cache->rid;
+	}
+	return error;
+}
+
 static void check_overflow(const struct model_volume *volume)
 {
 	const Vx__Vol *cache = config_vol_rid(volume->records, volume->vol->link->store_rid);
 
 	evaluates(LIMIT, true);
 	if (cache->store->autogrow && cache->len + COW_REGION_SECTORS <= cache->store->max_len &&
-	    copies_have_room(volume->records, cache) &&
+	    cache->rid != cache_without_room &&
 	    !exempts(GROWTH_REFUSED, growth_may_fail(volume->records, cache))) {
 		world_fail("LIMIT snapshot %s is given up, although its cache could grow",
 			   volume->vol->name);
