@@ -287,6 +287,7 @@
 	X(T34_PROOF, "the plex that a waiting volume starts without keeps its fast resync") \
 	X(T30_STOPPED, "the plex of a stopped volume keeps its fast resync too") \
 	X(T31_CLOSE, "hosts that stop together close their groups together") \
+	X(T31_LAST, "the last host with disks closes the group, although other nodes stay") \
 	X(T31_CLOSED, "the views of such a stop leave the closed groups alone") \
 	X(T31_COPIES, "the close gives the hosts that left earlier their copies back") \
 	X(T32_START, "a volume that has waited for a host starts by itself") \
@@ -327,6 +328,8 @@
 	X(V202_RECORD, "a checkpoint counts only while the configuration records it") \
 	X(V202_SHRINK, "a checkpoint ends when its volume shrinks") \
 	X(V203_OPEN, "nobody opens a volume whose restore is unfinished") \
+	X(V204_YIELD, "a backup does not hold up a deport") \
+	X(V205_OTHER, "another volume of the same name displaces no backup") \
 	X(V201_WINNER, "it does not fail on the winning side for a volume that has stayed on the other") \
 	X(V191_DURABLE, "a write is durable if all plexes are on other hosts") \
 	X(V191_REMOVAL, "a volume on local disks is flushed before it gives up a mirror") \
@@ -420,6 +423,7 @@
 	X(D58_SLOW, "a disk that answers slowly stays accessible") \
 	X(D58_COPIES, "a change waits for copies that answer slowly") \
 	X(V9_REJECTED, "a disk that rejects a hole gets zeroes, and keeps its plex") \
+	X(V62_LOG, "a write of the log is repeated in a full pool, however slow its other plex is") \
 	X(V62_MAPS, "a full pool does not cost the change maps") \
 	X(V173_TURNS, "a node has one hole in flight on a disk") \
 	X(V170_GROUP, "the clocks of all hanging disks of a group run together") \

@@ -394,7 +394,8 @@ static void log_try_again(struct vio *vio)
 {
 	struct vio_log *log = vio->log;
 
-	if (log->stays && vio->fail_ticks == 0) {
+	/* The log counts as broken only when its slowest plex has answered. */
+	if (log->stays && vio->fail_ticks == 0 && (log->writes == 0 || LIFE_MUTANT(V62_LOG))) {
 		log->stays = false;
 		if (log->drl.broken) {
 			log_do(vio, DRL_RESTART);
