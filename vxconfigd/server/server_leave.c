@@ -228,7 +228,9 @@ static void transaction_begin(const struct question *question, const struct grou
 	leaves->transactions++;
 	leaves->progress_ms = clock_ms();
 	server_change_internal(configd, &request,
-			       verb == INTERNAL_HANDOVER ? handover_on_ended : transaction_on_ended,
+			       verb == INTERNAL_HANDOVER || verb == INTERNAL_CLOSE
+				       ? handover_on_ended
+				       : transaction_on_ended,
 			       leaves);
 }
 
@@ -256,6 +258,43 @@ static bool group_can_close(const struct group *group)
 {
 	return group_can_hand_over(group) && group->config->dg->transit == NULL &&
 	       !dg_name_is_temporary(group->config->dg) && !LIFE_MUTANT(T31_CLOSE);
+}
+
+/* Returns true if the member reaches a disk of the group without another host. */
+static bool member_has_disk(const Vx__Config *config, const Vx__Member *member)
+{
+	for_each_disk (dm, config) {
+		if (!dm->removed && (dm->host[0] == '\0' || strcmp(dm->host, member->name) == 0)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/*
+ * T31: the members that stay could not record their own leaves. If the close fails, the next try
+ * is a handover.
+ */
+static bool group_ends_with_leave(const struct group *group)
+{
+	const struct leave_permit *permit = &group->configd->server->leaves.permit;
+	const Vx__View *view = group->configd->cluster.view;
+
+	if (!group_can_close(group) || view->n_member < 2 || permit->tries > 1) {
+		return false;
+	}
+	for (size_t i = 0; i < view->n_member; i++) {
+		if (view->member[i]->nodeid != permit->nodeid &&
+		    member_has_disk(group->config, view->member[i])) {
+			return false;
+		}
+	}
+	return !LIFE_MUTANT(T31_LAST);
+}
+
+static bool group_needs_handover(const struct group *group)
+{
+	return group_can_hand_over(group) && !group_ends_with_leave(group);
 }
 
 static bool has_group(const struct question *question, bool (*is_fit)(const struct group *group))
@@ -420,7 +459,9 @@ static void permit_grant(struct question *question)
 	if (is_new || (configd->server->leaves.has_failed && permit->tries < HANDOVER_TRIES)) {
 		permit->tries++;
 		configd->server->leaves.has_failed = false;
-		transactions_begin(question, group_can_hand_over, INTERNAL_HANDOVER);
+		transactions_begin(question, group_needs_handover, INTERNAL_HANDOVER);
+		transactions_begin(question, group_ends_with_leave, INTERNAL_BEFORE_CLOSE);
+		transactions_begin(question, group_ends_with_leave, INTERNAL_CLOSE);
 	}
 	(void)check_transactions(question);
 }
