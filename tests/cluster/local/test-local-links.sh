@@ -48,14 +48,9 @@ print(marks)' $MARK "$WORK/tap" &
 	wait $!
 }
 
-reloads_are_done() {
-	[ "$(on_all grep -c 'Config reload requested' /var/log/cluster/corosync.log | sort -u | wc -l)" = 1 ] &&
-		on_all corosync-cmapctl -g totem.cluster_name
-}
-
-# A node that is still busy with the last reload would read the new files too early.
+# A node that is still busy with the last reload would read the new files too early. Each node votes on a transaction only after that.
 reload_with() { # reload_with SCRIPT-FOR-EACH-NODE
-	poll 30 - reloads_are_done || return
+	on a vxedit -g "$GROUP" set comment="reload-$SECONDS-$RANDOM" marks || return
 	on_all sh -ec "$1" && on a corosync-cfgtool -R
 }
 
