@@ -9,6 +9,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/volume/detach_policy.h"
 #include "vxconfigd/disk/disk_coverage.h"
@@ -247,7 +248,7 @@ static bool txn_check_is_in_use(const struct group *group, const Vx__OpenBy *ope
 	    group->pending.propose->kind == VX__TXN_KIND__TXN_ACTIVATE) {
 		return false; /* The node's own deactivation ends its holds. */
 	}
-	if (open->yields && group->pending.after == NULL) {
+	if (open->yields && group->pending.after == NULL && !LIFE_MUTANT(V204_YIELD)) {
 		return false; /* V204 */
 	}
 	return group->config == NULL || txn_check_is_cut(group, vol) ||

@@ -14,6 +14,7 @@
 #include "base/id.h"
 #include "base/loop.h"
 #include "base/model/volume.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/size.h"
 #include "base/text.h"
@@ -141,9 +142,10 @@ static bool volume_is_other(const struct json_object *backup, const char *name,
 {
 	const struct json_object *volume = backup_volume(backup, name);
 
-	return volume != NULL && (!fact_is(backup, "group_id", group_id) ||
-				  (guid[0] != '\0' && !fact_is(volume, "guid", "") &&
-				   !fact_is(volume, "guid", guid)));
+	return volume != NULL && !LIFE_MUTANT(V205_OTHER) &&
+	       (!fact_is(backup, "group_id", group_id) ||
+		(guid[0] != '\0' && !fact_is(volume, "guid", "") &&
+		 !fact_is(volume, "guid", guid)));
 }
 
 static int job_check_volumes(const struct backup_run *run)
