@@ -16,6 +16,7 @@
 #include "tests/lifesim/restarts.h"
 #include "tests/lifesim/tally.h"
 #include "tests/lifesim/wrap.h"
+#include "volio/drl/drl_disk.h"
 #include "volio/engine/copy.h"
 #include "vxconfigd/metadata/record/record.h"
 
@@ -30,6 +31,7 @@ struct writes {
 	uint64_t vol_rid;
 	uint64_t last_us[REGIONS_MAX];
 	uint64_t ahead_us[REGIONS_MAX]; /* ... and when it may last have been marked ahead (V181) */
+	bool has_damaged_log;		/* A fault has left a block of its log invalid. */
 };
 
 /* It lasts until the plex is up to date again. */
@@ -93,6 +95,13 @@ WRAP(void, io_request_put, struct io_request *request)
 {
 	request_note(request);
 	__real_io_request_put(request);
+}
+
+/* Such a block may be read only long after the fault. */
+WRAP(void, drl_disk_tell_damage, const struct drl_disk *log)
+{
+	writes_of(log->conf->rid)->has_damaged_log |= log->corrupt && faults.happened != 0;
+	__real_drl_disk_tell_damage(log);
 }
 
 /* ---- the records ---- */
@@ -198,7 +207,8 @@ static void attach_check(const struct volconf *conf, const struct volconf_plex *
 	const struct absence *absence = absence_of(plex->rid);
 
 	if (absence != NULL && writes_of(conf->rid)->last_us[region] < absence->since_us &&
-	    !exempts(COPY_AFTER_FAULT, absence_had_fault(absence)) &&
+	    !exempts(COPY_AFTER_FAULT,
+		     absence_had_fault(absence) || writes_of(conf->rid)->has_damaged_log) &&
 	    !exempts(COPY_AFTER_CHANGE, absence->was_changed) &&
 	    !exempts(COPY_WITHOUT_LOG, absence->lacks_log) &&
 	    !exempts(COPY_AHEAD, writes_of(conf->rid)->ahead_us[region] >= absence->since_us)) {
@@ -230,6 +240,7 @@ static void recovery_check(const struct volconf *conf, uint64_t region)
 
 	if (before != NULL && volume_was_in_sync(config_vol_rid(before, conf->rid), conf) &&
 	    writes_of(conf->rid)->last_us[region] < began_us &&
+	    !exempts(COPY_AFTER_FAULT, writes_of(conf->rid)->has_damaged_log) &&
 	    !exempts(COPY_WITHOUT_LOG, recovery_is_expected(before, conf))) {
 		world_fail("RESYNC an orderly stop is followed by the recovery of region %u of %s",
 			   (unsigned int)region, conf->name);

@@ -137,6 +137,29 @@ void relayouts_on_change(const Vx__Config *before, const Vx__Config *after)
 	}
 }
 
+static bool plex_shares_disk(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex)
+{
+	for (size_t i = 0; i < config->n_plex; i++) {
+		const Vx__Plex *other = config->plex[i];
+		const Vx__Vol *part = config_vol_rid(config, other->vol_rid);
+
+		if (other != plex && !other->is_log && part != NULL &&
+		    part->upper_rid == vol->rid &&
+		    (copies_plex_disks(config, other) & copies_plex_disks(config, plex)) != 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool obstacle_names(const char *obstacle, const char *name)
+{
+	char before_remedy[VX_NAME_MAX + 3];
+
+	snprintf(before_remedy, sizeof(before_remedy), " %s;", name);
+	return text_list_has(obstacle, name) || strstr(obstacle, before_remedy) != NULL;
+}
+
 /* Returns true if the records confirm the obstacle that the relayout names. */
 static bool obstacle_exists(const Vx__Config *config, const Vx__Vol *vol)
 {
@@ -154,10 +177,12 @@ static bool obstacle_exists(const Vx__Config *config, const Vx__Vol *vol)
 			plex->kstate != VX__KSTATE__KS_ENABLED ||
 			(!plex->is_log && plex_role(plex) != PLEX_IS_MIRROR) ||
 			plex->unreadable[0] != '\0' ||
+			(strstr(obstacle, "share a disk") != NULL &&
+			 plex_shares_disk(config, vol, plex)) ||
 			(strstr(obstacle, "another length") != NULL && plex->vol_rid != 0 &&
 			 plex->len != config_vol_rid(config, plex->vol_rid)->len);
 
-		if (plex->vol_rid != 0 && is_in_way && text_list_has(obstacle, plex->name)) {
+		if (plex->vol_rid != 0 && is_in_way && obstacle_names(obstacle, plex->name)) {
 			return true;
 		}
 	}
