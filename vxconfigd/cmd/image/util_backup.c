@@ -20,7 +20,7 @@ static const struct tool_option vxbackup_options[] = {
 	OPTION_ROW_GROUP,
 	{ 'n', "dry-run", NULL, OPTION_LOCAL, "say what would happen, change nothing" },
 	{ 'f', "force", NULL, OPTION_LOCAL,
-	  "restore: overwrite; make: take other volumes; prune: also those of earlier ones" },
+	  "restore: overwrite; make, prune: also for other volumes" },
 	OPTION_ROW_WORDS("full: no increment; compare: also compare with the volumes"),
 	OPTION_ROW_QUIET,
 	OPTION_ROW_JSON,
