@@ -67,14 +67,23 @@ static bool stranded_add(struct io_request *request)
 
 /*
  * A second flush would succeed and mean nothing (V11), unless the first has not reached the disk (V200). A buffer that
- * is overdue is not used again (V54).
+ * is overdue is not used again (V54). But the links to two hosts seldom time out together, so a read that was repeated on
+ * the second host waits with its other buffer.
  */
 bool stranded_keep(struct io_request *request)
 {
 	const bool is_final = request->kind == IO_FLUSH &&
 			      (!request->flush_was_cut_off || request->flush_has_failed || LIFE_MUTANT(V200_FLUSH));
+	const int overdue = (request->own[0].overdue > 0) + (request->own[1].overdue > 0);
+	const bool has_buffer = overdue == 0 || (overdue == 1 && request->kind == IO_READ && stranded_is_cut_off(request));
 
-	return !is_final && request->own[0].overdue + request->own[1].overdue == 0 && stranded_add(request);
+	if (is_final || !has_buffer || !stranded_add(request)) {
+		return false;
+	}
+	if (overdue > 0) {
+		io_request_renew(request);
+	}
+	return true;
 }
 
 bool stranded_keep_new(struct io_request *request)
