@@ -810,6 +810,19 @@ static void scan_timeout(void *ctx)
 	scan_finish(set); /* the places of the missing say already that they do not answer */
 }
 
+bool disk_scan_misses(const struct disk_set *set, const char *diskid, uint64_t wait_ms)
+{
+	if (!set->scanning || set->found == NULL || clock_ms() < set->began_ms + wait_ms) {
+		return false;
+	}
+	for (size_t i = 0; i < set->found_count; i++) {
+		if (set->found[i] != NULL && set->found[i]->error == 0 && strcmp(set->found[i]->label.diskid, diskid) == 0) {
+			return false;
+		}
+	}
+	return true;
+}
+
 static bool scan_had_label(const struct disk_set *set, const char *path)
 {
 	const struct disk *disk = disk_by_device(set, path);

@@ -106,6 +106,8 @@ bool disk_error_is_refusal(int error);
 void disk_note_write(struct disk_set *set, const char *diskid, int error);
 /* Is it seen, or on a device that does not answer? ctx is the set. */
 bool disk_is_seen_or_hangs(void *ctx, const char *diskid);
+/* Returns true if a scan has been running for wait_ms, and has not found the disk so far. */
+bool disk_scan_misses(const struct disk_set *set, const char *diskid, uint64_t wait_ms);
 /* NULL: it is not seen. ctx is the set. */
 const struct disk_stamp *disk_stamp_of(void *ctx, const char *diskid);
 /* Returns the heartbeat that the last scan read, or none. ctx is the set. */

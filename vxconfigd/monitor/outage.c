@@ -80,6 +80,29 @@ static void outage_on_polled(void *ctx, const struct reach_table *table)
 	}
 }
 
+static bool scan_misses_group(const struct group *group)
+{
+	for_each_disk (dm, group->config) {
+		if (!disk_scan_misses(group->configd->disks, dm->diskid, VX_OUTAGE_KNOWN_MS)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+/* One hanging disk holds up the scan, and so the poll, for longer than a failed request waits. */
+static void outage_presume(struct configd *sender)
+{
+	struct group *group = NULL;
+
+	GROUP_FOREACH_ON_NODE(group, sender)
+	{
+		if (!group->gone && group->config != NULL && scan_misses_group(group)) {
+			outage_notify(group);
+		}
+	}
+}
+
 /* A query does not wait for the replies to the last one, which a new view may have cut off. */
 void outage_check(struct configd *configd)
 {
@@ -89,6 +112,7 @@ void outage_check(struct configd *configd)
 	if (sender != NULL && sender->cluster.member &&
 	    clock_ms() >= shared->monitor_context->outage_next_ms) {
 		shared->monitor_context->outage_next_ms = clock_ms() + VX_OUTAGE_LOOK_MS;
+		outage_presume(sender);
 		reach_poll(sender, outage_on_polled, sender);
 	}
 }
