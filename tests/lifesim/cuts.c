@@ -19,7 +19,8 @@
 #include "tests/lifesim/wrap.h"
 
 #define VOLUMES_MAX 8
-#define CABLE_WRITE_US (4 * SECONDS)
+/* A write may need two hosts in turn, and the network needs up to 2.2 s to report each. */
+#define CABLE_WRITE_US (5 * SECONDS)
 #define CHOICE_US (20 * SECONDS)
 #define SERVE_WRITE_US (20 * SECONDS)
 
