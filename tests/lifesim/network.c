@@ -34,6 +34,7 @@ struct socket {
 	struct host *host;
 	struct process *process; /* NULL: the connection has not reached its listener yet */
 	bool is_tcp, is_closed, is_client, is_limited;
+	size_t unlimited_bytes; /* sent on the token's link without a limit */
 	unsigned int link;
 	uint64_t opened_us;
 	bool awaits_ack; /* A time-out runs for data that it has sent. */
@@ -492,7 +493,7 @@ static bool host_encrypts(const struct host *host)
 }
 
 /* V198, V199 */
-static void segment_check(const struct socket *socket, const uint8_t *data, size_t length)
+static void segment_check(struct socket *socket, const uint8_t *data, size_t length)
 {
 	const bool is_request =
 		length == WIRE_REQUEST_BYTES && nbd_get(data, 4) == NBD_REQUEST_MAGIC;
@@ -501,15 +502,16 @@ static void segment_check(const struct socket *socket, const uint8_t *data, size
 	    is_request) {
 		world_fail("SECRET a request crosses the link in the clear");
 	}
-	/* A host may greet a node before it knows that node's links. */
-	if (socket->link == TOKEN_LINK && !socket->is_limited && length >= VX_BLOCK) {
+	/* A host may answer a probe before it knows that node's links. */
+	socket->unlimited_bytes += socket->link == TOKEN_LINK && !socket->is_limited ? length : 0;
+	if (socket->unlimited_bytes > VX_TOKEN_LINK_LEAST_BYTES) {
 		world_fail("CABLE a connection on the token's link has no limit");
 	}
 }
 
 int socket_send(int fd, const void *data, size_t length)
 {
-	const struct socket *socket = socket_of(fd);
+	struct socket *socket = socket_of(fd);
 
 	if (socket->is_tcp && socket->error == 0) {
 		segment_check(socket, data, length);
