@@ -47,13 +47,16 @@ static bool volume_keeps_old_data(const Vx__Vol *vol)
 	return vol->store != NULL || vol->link != NULL;
 }
 
-/* V26: without a log, only a CLEAN volume is spared a recovery. T34 needs a stopped one too. */
+/*
+ * V26: without a log, only a CLEAN volume is spared a recovery, and the host of a single log may
+ * start late. T34 needs a stopped volume too.
+ */
 static bool volume_stops_before_close(const Vx__Config *config, const Vx__Vol *vol)
 {
 	for_each_part (part, config, vol) {
 		const struct plex_counts plexes = volume_plexes(config, part);
 
-		if (plexes.current > 1 && plexes.logs_valid == 0 && !LIFE_MUTANT(T31_UNLOGGED)) {
+		if (plexes.current > 1 && plexes.logs_valid < 2 && !LIFE_MUTANT(T31_UNLOGGED)) {
 			return true;
 		}
 		for_each_plex_of (plex, config, part) {
