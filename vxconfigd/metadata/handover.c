@@ -264,7 +264,8 @@ bool handover_volume_is_due(const Vx__Config *config, const Vx__Vol *vol,
 void handover_start(Vx__Config *config, const Vx__Vol *vol,
 		    bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
 {
-	if (vol->host_wait == NULL || !volume_is_accessible(config, vol, is_seen, ctx)) {
+	if ((vol->host_wait == NULL && vol->store == NULL) || volume_is_started(vol) ||
+	    !volume_is_accessible(config, vol, is_seen, ctx)) {
 		return;
 	}
 	for_each_part (part, config, vol) {

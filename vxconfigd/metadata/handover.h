@@ -46,7 +46,10 @@ void handover_restore_copies(Vx__Config *config, bool (*is_seen)(void *ctx, cons
 bool handover_volume_is_due(const Vx__Config *config, const Vx__Vol *vol,
 			    bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
 
-/* T32: detaches the missing plexes of such a volume, which is about to start. */
+/*
+ * Detaches the missing plexes of such a volume (T32) or of a store (V138), which is about to start.
+ * It does nothing without an accessible up-to-date plex.
+ */
 void handover_start(Vx__Config *config, const Vx__Vol *vol,
 		    bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
 

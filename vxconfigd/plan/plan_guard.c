@@ -204,9 +204,11 @@ static int guard_volume(const struct guard *guard, const Vx__Vol *old, const Vx_
 	    !guard_allows(guard, PURPOSE_NO_COPY | PURPOSE_FAILING_DISKS)) {
 		return plan_say(work, GUARD_SOUND, was.healthy->name, vol->name, is.failing->name);
 	}
-	/* T32: a volume that has waited starts without the hosts that are still away. */
+	/* T32, V138: a volume that has waited, or a store, starts without its missing plexes. */
+	const Vx__Vol *whole = volume_whole(guard->before, old);
 	const bool ends_wait =
-		volume_whole(guard->before, old)->host_wait != NULL && volume_is_started(vol);
+		(whole->host_wait != NULL || (whole->store != NULL && !volume_is_started(whole))) &&
+		volume_is_started(vol);
 
 	if (is.mirrors + is.attaching < was.mirrors && !ends_wait &&
 	    !guard_allows(guard, PURPOSE_FEWER_MIRRORS)) {
