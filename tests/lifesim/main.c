@@ -17,8 +17,9 @@
 static struct {
 	struct story_options story;
 	uint64_t seed;
+	uint64_t mirror; /* With --backwards, the sum of the first and the last seed. */
 	const char *script, *counts;
-	bool keeps_going, needs_coverage, checks_mutants, shrinks;
+	bool keeps_going, needs_coverage, checks_mutants, shrinks, goes_backwards;
 	bool *has_failed; /* shared with all jobs; set only with keeps_going */
 } options = { .story.kinds = FAULTS_DRAWN };
 
@@ -88,8 +89,14 @@ static int script_play(const char *file)
 
 /* ---- many seeds ---- */
 
-static bool seeds_on_seed(uint64_t seed, const char **out_failure)
+static uint64_t seed_of_turn(uint64_t turn)
 {
+	return options.goes_backwards ? options.mirror - turn : turn;
+}
+
+static bool seeds_on_seed(uint64_t turn, const char **out_failure)
+{
+	const uint64_t seed = seed_of_turn(turn);
 	const struct outcome *outcome = run_seed(seed, &options.story);
 
 	*out_failure = outcome->failure;
@@ -117,6 +124,7 @@ static int seeds_play(const struct runner *runner)
 	bool *has_failed = world_alloc_shared(sizeof(*has_failed));
 
 	options.has_failed = has_failed;
+	options.mirror = 2 * runner->first + runner->seeds - 1;
 
 	const bool passed = runner_run(runner, &result) && !*has_failed;
 
@@ -126,8 +134,8 @@ static int seeds_play(const struct runner *runner)
 		tally_print();
 	}
 	if (result.failed) {
-		printf("seed %" PRIu64 ": %s\n", result.seed, result.failure);
-		(void)seed_play(result.seed);
+		printf("seed %" PRIu64 ": %s\n", seed_of_turn(result.seed), result.failure);
+		(void)seed_play(seed_of_turn(result.seed));
 	}
 	return passed && (!options.needs_coverage || tally_judge()) ? 0 : 1;
 }
@@ -155,6 +163,7 @@ static int usage(FILE *out)
 	      "  --trace           print the steps and the logs; DEBUG=1 adds debug lines\n"
 	      "  --shrink          drop the steps that a failure does not need\n"
 	      "  --keep-going      print one line for each seed that fails, and do not stop\n"
+	      "  --backwards       begin with the last of the --seeds, which has run least often\n"
 	      "  --repairs         always change stopped volumes, and use a temporary name\n"
 	      "  --moves           always split, join and move groups\n"
 	      "  --relayout        always change the layouts of volumes\n"
@@ -198,6 +207,7 @@ static bool option_take(int letter, const char *value)
 	options.story.features |= letter == 'S' ? WITH_SITES : 0;
 	options.story.features |= letter == 'L' ? WITH_LOCAL | WITH_SHARED : 0;
 	options.story.features |= letter == 'I' ? WITH_IOSHIP | WITH_SHARED : 0;
+	options.goes_backwards |= letter == 'b';
 	options.keeps_going |= letter == 'g';
 	options.needs_coverage |= letter == 'c';
 	options.checks_mutants |= letter == 'M';
@@ -207,18 +217,31 @@ static bool option_take(int letter, const char *value)
 }
 
 static const struct option longs[] = {
-	{ "seed", required_argument, NULL, '1' },    { "seeds", required_argument, NULL, 's' },
-	{ "seconds", required_argument, NULL, 'T' }, { "first", required_argument, NULL, 'f' },
-	{ "jobs", required_argument, NULL, 'j' },    { "faults", required_argument, NULL, 'k' },
-	{ "favour", required_argument, NULL, 'a' },  { "mutant", required_argument, NULL, 'm' },
-	{ "trace", no_argument, NULL, 't' },	     { "keep-going", no_argument, NULL, 'g' },
-	{ "coverage", no_argument, NULL, 'c' },	     { "repairs", no_argument, NULL, 'P' },
-	{ "moves", no_argument, NULL, 'o' },	     { "relayout", no_argument, NULL, 'Y' },
-	{ "sites", no_argument, NULL, 'S' },	     { "verbs", no_argument, NULL, 'v' },
-	{ "help", no_argument, NULL, 'h' },	     { "mutants", no_argument, NULL, 'M' },
-	{ "script", required_argument, NULL, 'x' },  { "shrink", no_argument, NULL, 'r' },
-	{ "counts", required_argument, NULL, 'C' },  { "local", no_argument, NULL, 'L' },
-	{ "ioship", no_argument, NULL, 'I' },	     { NULL, 0, NULL, 0 },
+	{ "seed", required_argument, NULL, '1' },
+	{ "seeds", required_argument, NULL, 's' },
+	{ "seconds", required_argument, NULL, 'T' },
+	{ "first", required_argument, NULL, 'f' },
+	{ "jobs", required_argument, NULL, 'j' },
+	{ "faults", required_argument, NULL, 'k' },
+	{ "favour", required_argument, NULL, 'a' },
+	{ "mutant", required_argument, NULL, 'm' },
+	{ "trace", no_argument, NULL, 't' },
+	{ "keep-going", no_argument, NULL, 'g' },
+	{ "coverage", no_argument, NULL, 'c' },
+	{ "repairs", no_argument, NULL, 'P' },
+	{ "moves", no_argument, NULL, 'o' },
+	{ "relayout", no_argument, NULL, 'Y' },
+	{ "sites", no_argument, NULL, 'S' },
+	{ "verbs", no_argument, NULL, 'v' },
+	{ "help", no_argument, NULL, 'h' },
+	{ "mutants", no_argument, NULL, 'M' },
+	{ "script", required_argument, NULL, 'x' },
+	{ "shrink", no_argument, NULL, 'r' },
+	{ "counts", required_argument, NULL, 'C' },
+	{ "local", no_argument, NULL, 'L' },
+	{ "ioship", no_argument, NULL, 'I' },
+	{ "backwards", no_argument, NULL, 'b' },
+	{ NULL, 0, NULL, 0 },
 };
 
 int main(int argc, char **argv)
