@@ -19,11 +19,13 @@
 
 #include "base/format/drl_size.h"
 #include "base/format/cow_size.h"
+#include "base/format/map_size.h"
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/size.h"
 #include "vxconfigd/metadata/volume/moves.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
@@ -233,6 +235,24 @@ static void role_disks(const Vx__Config *config, const Vx__Vol *vol, enum plex_r
 	}
 }
 
+/* A log that is too short for the change maps would cost all mirrors their fast resync. */
+static bool maps_have_room(const Vx__Config *config, const Vx__Vol *vol, const struct layout *logs)
+{
+	struct layout space = { .columns = 1, .mirrors = 1, .across = "", .disk_count = logs->disk_count };
+	struct allocation *allocation = NULL;
+	char reason[VX_REASON_MAX];
+
+	if (!volume_has_maps(config, vol)) {
+		return true;
+	}
+	memcpy(space.disk, logs->disk, sizeof(space.disk));
+	if (plan_layout_place(config, &space, map_log_len(vol->len, vol->region_len, vol->grain_len), &allocation, reason) != 0) {
+		return false;
+	}
+	allocation_free(allocation);
+	return true;
+}
+
 /* Gives the host a log unless it has one: on a disk that the command allows, or else beside the mirror. */
 static void add_host_log(struct plan_work *work, Vx__Vol *vol, const struct layout *named, const char *host,
 			 const bool *has_mirror)
@@ -259,7 +279,7 @@ static void add_host_log(struct plan_work *work, Vx__Vol *vol, const struct layo
 		}
 	}
 	if (layout.disk_count == 0 || plexes.data + plexes.moving + plexes.logs >= VX_PLEXES_MAX ||
-	    !logs_add(work, vol, &layout, reason)) {
+	    !maps_have_room(config, vol, &layout) || !logs_add(work, vol, &layout, reason)) {
 		plan_warn(work, "volume %s has no room for a log on %s%s, so a resync may have to copy all of it",
 			  volume_whole(config, vol)->name, host[0] != '\0' ? "host " : "the shared disks", host);
 	}
