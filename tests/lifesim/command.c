@@ -176,6 +176,11 @@ static void check_volume(const struct command *command, const struct before *bef
 	if ((command->purpose & ENDS_GROUP) != 0 && strstr(command->text, "dry-run") == NULL) {
 		return;
 	}
+	/* The restore of a utility that was killed may be committed during the next command. */
+	if (volume != command->volume && volume->vol->restored != before->restored[index] &&
+	    (purpose_for(&interrupted, volume) & RESTORES) != 0) {
+		return;
+	}
 	if ((purpose & DROPS_ONE) != 0 && mirrors > 0) {
 		mirrors -= mirrors > was.crowded ? 1 + was.crowded : mirrors;
 	} else if ((purpose & KEEPS_TWO) != 0 && mirrors > 2) {
