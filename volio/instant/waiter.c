@@ -21,6 +21,7 @@ struct waiter {
 	enum { WANT_NONE, WANT_DUE, WANT_SENT } want;
 	bool lacks_table;
 	uint32_t ticks;	       /* how long it has waited for a table */
+	uint32_t copy_ticks;   /* ... and for anything, while the session ran */
 	struct instant_io *io; /* NULL: it waits */
 	uint64_t session;      /* the session in which io was sent */
 };
@@ -330,6 +331,20 @@ void waiters_run(struct instant *instant)
 	waiters_ask(instant);
 }
 
+/*
+ * V55: the coordinators wait for the disks in turn, and a disabled group invalidates no snapshot.
+ * So the request has its own limit. A store that hangs times out earlier, after three io_timeout_s.
+ */
+static bool waiter_has_expired(struct waiter *waiter)
+{
+	const struct iod *iod = waiter->instant->iod;
+	const uint64_t limit_ms = iod->outage_wait_s * UINT64_C(1000) +
+				  UINT64_C(4) * MAX(iod->limits.io_ms, VX_PARK_MS);
+
+	return waiter->io == NULL && iod->limits.io_ms != 0 && waiter_may_run(waiter) &&
+	       ++waiter->copy_ticks > limit_ms / INSTANT_TICK_MS;
+}
+
 /* Each new session tries to read the missing tables again. */
 void waiters_tick(struct instant *instant)
 {
@@ -339,6 +354,10 @@ void waiters_tick(struct instant *instant)
 	for (struct waiter *waiter = TAILQ_FIRST(&instant->waiters), *next = NULL; waiter != NULL;
 	     waiter = next) {
 		next = TAILQ_NEXT(waiter, entry);
+		if (waiter_has_expired(waiter)) {
+			waiter_end(waiter, -EIO);
+			continue;
+		}
 		if (!waiter->lacks_table || waiter->io != NULL || !waiter_may_run(waiter) ||
 		    (waiter->request->kind != IO_READ && !waiter->volume->conf->is_cached)) {
 			continue;
