@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/format/map_size.h"
+#include "base/model/backup_tags.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
@@ -92,6 +93,19 @@ static bool volume_is_converted(const Vx__Config *before, const Vx__Config *afte
 	return !was->layered && whole != NULL && whole->layered != old->layered;
 }
 
+/* V202: a region that stayed marked would be in the increment as a whole (V112). */
+static bool backup_begins(const Vx__Config *after, const Vx__Vol *was, const Vx__Vol *is)
+{
+	for (size_t i = 0; is != NULL && is->linked > was->linked && i < after->n_vol; i++) {
+		const Vx__Vol *vol = after->vol[i];
+
+		if (vol->link != NULL && vol->link->source_rid == is->rid && vol->link->id == is->linked && volume_is_backup_snapshot(vol)) {
+			return true;
+		}
+	}
+	return false;
+}
+
 void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSuspend *suspend)
 {
 	const bool hands_over = host_hands_over(before, after);
@@ -111,7 +125,7 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 			PROTO_ADD(suspend->split_rid, suspend->n_split_rid, was->rid);
 		}
 		if (was != NULL && (volume_needs_saving(before, after, was, is) || volume_gives_up_mirror(before, after, was) ||
-				    hands_over)) {
+				    hands_over || backup_begins(after, was, is))) {
 			PROTO_ADD(suspend->saved_rid, suspend->n_saved_rid, was->rid);
 		}
 		if (was == NULL || is == NULL) {

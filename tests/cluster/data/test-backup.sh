@@ -27,6 +27,10 @@ makes() {	# makes NODE JQ [WORD...]: the JSON of the new backup
 		sums[$(jq .number "$WORK/last")]=$(sum_of one)
 }
 
+makes_within() {	# makes_within BYTES
+	on a vxbackup --json make "$BACKUPS" | tee /dev/stderr | json_is ".type == \"incremental\" and .volumes[0].image_bytes <= $1"
+}
+
 makes_full() {	# makes_full REASON
 	makes a ".type == \"full\" and (.reason | test(\"$1\"))"
 }
@@ -250,3 +254,11 @@ check "the nightly job takes the restored volume" makes a '.number == 3 and .rem
 check "the earlier backups go on request" eval "on a vxbackup -f prune $BACKUPS && states_are 3:good"
 check "two disks are reserved" on a vxedit -g data set reserve=on d3 d4
 check "a dry run says that the stripe does not fit" restore_says 'lacks the disks for layout=mirror-stripe' -n restore "$BACKUPS" rich=poor
+
+echo "# an increment right after scattered writes"
+BACKUPS=$WORK/busy
+check "a larger volume is backed up" on a sh -ec "mkdir $BACKUPS; vxassist -g data make busy 256m layout=mirror logtype=drl
+	vxbackup -g data make $BACKUPS busy"
+check "100 blocks change" on a fio --name=change --disk_util=0 --filename=$RAW/busy --direct=1 --rw=randwrite --number_ios=100
+check "the increment has their grains, and not the regions that were still marked" \
+	makes_within $((101 * 256 * 1024))
