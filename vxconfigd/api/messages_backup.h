@@ -29,7 +29,8 @@
 	  "nmirror=%lld layout=log") \
 	X(IMAGE_DIFFERS, 2115, WARNING, INVAL, "Volume %s: differs from the original: %s") \
 	X(IMAGE_OTHER_VOLUME, 2116, ERROR, INVAL, "Directory %s: has backups of an earlier %s/%s, and this one was not restored " \
-	  "from them; restore it first (vxbackup -f restore), use another directory, or give -f to back it up as it is") \
+	  "from them under this name; if its data are the right ones, give -f to back it up as it is, or use another directory; " \
+	  "otherwise overwrite it first (vxbackup -f restore)") \
 	X(IMAGE_OTHERS_STAY, 2117, WARNING, INVAL, "Directory %s: keeps the backups of an earlier disk group or volume; " \
 	  "remove them when you no longer need them: vxbackup -f prune %s") \
 	X(IMAGE_MIRRORS_FEWER, 2114, WARNING, INVAL, "Volume %s: gets only %lld of its %lld mirrors, for lack of disks or " \

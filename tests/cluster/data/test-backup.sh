@@ -262,3 +262,11 @@ check "a larger volume is backed up" on a sh -ec "mkdir $BACKUPS; vxassist -g da
 check "100 blocks change" on a fio --name=change --disk_util=0 --filename=$RAW/busy --direct=1 --rw=randwrite --number_ios=100
 check "the increment has their grains, and not the regions that were still marked" \
 	makes_within $((101 * 256 * 1024))
+
+echo "# the rotation and a damaged chain"
+check "a second chain begins" on a vxbackup -o full make "$BACKUPS" keep=2
+check "its image decays" on a sh -c "printf XXXX | dd of=$BACKUPS/000003/busy.qcow2 bs=1 seek=1000000 conv=notrunc"
+check "the backup that would end the first chain notices that" fails_with 'Backup 3: is damaged' a vxbackup make "$BACKUPS"
+check "... and removes nothing" states_are '1:good 2:good 3:damaged 4:broken'
+check "... and the status warns" has_tag busy vxbackup_failed
+check "the next backup is a full one" output_has 'Backup 5 is a full one' on a vxbackup make "$BACKUPS"

@@ -187,6 +187,24 @@ static bool backup_is_of_others(const struct json_object *backup, const struct j
 	return is_of_others;
 }
 
+/* V186: an image may have been damaged since it was written, and an older chain be the last good
+ * one. */
+static int chain_check(struct backup_run *run, const struct json_object *newest)
+{
+	int exit_code = 0;
+
+	for (const struct json_object *backup = newest; backup != NULL && exit_code == 0;
+	     backup = repository_backup(&run->repository, fact_number(backup, "parent"))) {
+		FACT_FOR_EACH (volume, backup, "volumes") {
+			exit_code =
+				exit_code
+					?: backup_check_volume(run, fact_number(backup, "number"),
+							       fact_text(volume, "name"));
+		}
+	}
+	return exit_code;
+}
+
 /* V186: it removes the newest first, so that an interruption leaves no broken chain. */
 static int rotate(struct backup_run *run, struct json_object *report, bool takes_others)
 {
@@ -212,7 +230,12 @@ static int rotate(struct backup_run *run, struct json_object *report, bool takes
 			keeps_others = true;
 			continue;
 		}
-		exit_code = run->is_dry ? 0 : repository_remove(repository, number);
+		if (!run->is_dry) {
+			exit_code = json_object_array_length(removed) == 0
+					    ? chain_check(run, newest)
+					    : 0;
+			exit_code = exit_code ?: repository_remove(repository, number);
+		}
 		if (exit_code == 0) {
 			json_object_array_add(removed, json_object_new_int64(number));
 		}
@@ -621,6 +644,9 @@ int backup_make(struct backup_run *run)
 	}
 	backup_tell(run, backup);
 	exit_code = run->is_dry ? 0 : repository_load(&run->repository) ?: rotate(run, backup, false);
+	if (exit_code != 0) {
+		volumes_tag_failure(run);
+	}
 	report_end(run, backup);
 	return exit_code;
 }

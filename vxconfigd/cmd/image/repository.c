@@ -223,7 +223,8 @@ static int job_load(struct repository *repository)
 	if (!names_are_valid(repository->job) ||
 	    !record_name_valid(fact_text(repository->job, "id"))) {
 		return complain(repository->err, TOOL, SAY_FILE_UNREADABLE, path.text,
-				"it is damaged; remove it, which costs no backup");
+				"it is damaged; remove it, which costs no backup, and name the "
+				"group and its volumes in the next vxbackup make");
 	}
 	return 0;
 }
