@@ -75,9 +75,12 @@ volume_is() {	# volume_is STATE
 mock vxdg "*list) echo '{\"groups\": [{\"name\": \"data\"}]}'"
 mock vxdisk "*) echo '{\"disks\": [{\"group\": \"deported\"}]}'"
 mock vxinfo "*) echo '{\"volumes\": [{\"device\": \"$WORK/volume\"}]}'"
+volume_is started
+mock vxassist '*list*) echo db'
+check "a volume that is declared as raw is not formatted later" gives '.commands == ["vxassist -g data removetag db ansible-mkfs"]' \
+	volume "$volume"
 mock vxassist '--dry-run*2147483648*) echo "cannot allocate space" >&2; exit 20'
 mock vxresize
-volume_is started
 shrink="$volume, \"size\": \"20m\", \"shrink\": true"
 check "a volume that cannot be read is not shrunk" refuses 'cannot read what it holds' volume "$shrink"
 truncate -s 32M "$WORK/volume"
@@ -165,6 +168,18 @@ check "a disabled resource is reported" refuses 'vxclust is disabled' resource "
 pacemaker_has status true "$on_a"
 check "a clone need not run on a node in standby" gives '.changed == false' resource "$clone}]"
 check "... and that node is not waited for" gives '.standby and .member == false' member '"timeout_s": 2'
+mock cibadmin "--query*) echo '<resources><primitive id=\"old-fs\" type=\"Filesystem\"><instance_attributes>
+	<nvpair name=\"device\" value=\"/dev/vx/blk/data/old\"/><nvpair name=\"directory\" value=\"/srv/old\"/>
+	</instance_attributes></primitive></resources>'"
+mock crm_resource '*) echo "<resource-agent/>"'
+mounts() {	# mounts VOLUME DIRECTORY
+	echo "\"id\": \"fs\", \"members\": [{\"id\": \"fs\", \"agent\": \"ocf:heartbeat:Filesystem\",
+		\"params\": {\"device\": \"/dev/vx/dsk/data/$1\", \"directory\": \"$2\"}}], $CHECK"
+}
+check "a mount point that another resource has is refused" refuses 'old-fs already mounts' resource "$(mounts new /srv/old/)"
+check "... and so is its volume" refuses 'old-fs already mounts' resource "$(mounts old /srv/new)"
+check "a nested mount point gets a warning" gives '.warnings[0] | test("are nested")' resource "$(mounts new /srv/old/logs)"
+check "... and a neighbour does not" gives '.warnings == null' resource "$(mounts new /srv/older)"
 
 echo "# corosync_info and firewall"
 mock ip "*) echo '[{\"ifname\": \"eth0\", \"addr_info\": [{\"local\": \"192.0.2.1\"}]},

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import re
 import time
+from pathlib import PurePosixPath
 from typing import Any
 from xml.dom import minidom
 from xml.etree import ElementTree
@@ -160,6 +161,22 @@ def same_value(present: str | None, wanted: str) -> bool:
     return present is not None and present.replace(*directories) == wanted.replace(*directories)
 
 
+def check_new_mount(session: Session, wanted: dict[str, Any], section: Element) -> None:
+    """The agent Filesystem takes any mount at its directory for its own, so data would go to another volume."""
+    directory = PurePosixPath(str(wanted["directory"]))
+    for other in section.iterfind(".//primitive[@type='Filesystem']"):
+        values = {pair.get("name"): pair.get("value", "") for pair in other.findall("instance_attributes/nvpair")}
+        device, used = values.get("device", ""), PurePosixPath(values.get("directory", ""))
+        if not device.startswith("/dev/vx/"):
+            continue
+        if used == directory or same_value(device, str(wanted.get("device"))):
+            session.fail(f"Resource {other.get('id')} already mounts {device} at {used}. "
+                         "Delete it with pcs or crm, or correct the variable.")
+        if used in directory.parents or directory in used.parents:
+            session.module.warn(f"The mount points {directory} and {used} (resource {other.get('id')}) are nested. Add an order "
+                                "and a colocation constraint, or the outer one can fail to start after a move.")
+
+
 def update_member(session: Session, member: dict[str, Any], present: Element | None) -> None:
     if present is None or present.get("type") != member["agent"].split(":")[-1]:
         session.fail(f"Pacemaker has a resource that uses an id of this one, but no {member['agent']} named {member['id']}. "
@@ -272,6 +289,9 @@ def main() -> None:
     present = {element.get("id"): element for element in section.iter()}
     is_new = not any(name in present for name in [params["id"], *(member["id"] for member in params["members"])])
     if is_new:
+        for wanted in params["members"]:
+            if wanted["agent"].endswith(":Filesystem") and "directory" in wanted["params"]:
+                check_new_mount(session, wanted["params"], section)
         configuration = make_configuration(session, params)
         session.change("cibadmin", "--modify", "--allow-create", "--scope", "configuration", "--xml-pipe", data=configuration)
         session.details.append(minidom.parseString(configuration).toprettyxml(indent="  ").split("\n", 1)[1])

@@ -261,6 +261,9 @@ class Volume:
             self.make()
         if self.wanted["fstype"] and (present is None or self.needs_file_system()):
             self.make_file_system()
+        elif present is not None and not self.wanted["fstype"] and self.needs_file_system():
+            # The volume is declared as a raw one now, so it may get data that no later run must overwrite.
+            self.change("vxassist", "removetag", self.name, MKFS_TAG, dry_run=False)
         if present is None:
             return
         has_shrunk = self.wanted["size"] is not None and self.resize(present["size_bytes"] // SECTOR_BYTES)
