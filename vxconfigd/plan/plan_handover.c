@@ -12,11 +12,6 @@
 
 #define STARTS_MAX 32 /* volumes in one transaction */
 
-static bool disk_is_accessible(void *ctx, const char *diskid)
-{
-	return plan_disk_by_id(ctx, diskid) != NULL;
-}
-
 /* T32 starts the volume again. */
 static void volume_stop_until_return(struct plan_work *work, Vx__Vol *vol)
 {
@@ -31,14 +26,14 @@ int plan_hand_over(const Vx__Config *config, const struct plan_env *env, const c
 
 	work.flags.force = is_forced;
 	for_each_volume (vol, work.after) {
-		if (handover_takes_volume(work.after, vol, host, disk_is_accessible, &work)) {
+		if (handover_takes_volume(work.after, vol, host, plan_disk_is_seen, &work)) {
 			volume_stop_until_return(&work, vol);
 		} else if (volume_is_started(vol) && volume_has_maps(work.after, vol)) {
 			plan_quiesce(&work, vol->rid);
 		}
 	}
-	return plan_automatic_end(
-		&work, handover_begin(work.after, host, disk_is_accessible, &work), out_plan);
+	return plan_automatic_end(&work, handover_begin(work.after, host, plan_disk_is_seen, &work),
+				  out_plan);
 }
 
 /* While such a volume is stopped, a write to an origin would invalidate a snapshot. */
@@ -143,7 +138,7 @@ int plan_start_waiting(const Vx__Config *config, const struct plan_env *env, str
 		struct plan *alone = NULL;
 
 		if (volume_keeps_old_data(vol) != (i < config->n_vol) ||
-		    !handover_volume_is_due(config, vol, disk_is_accessible, &view)) {
+		    !handover_volume_is_due(config, vol, plan_disk_is_seen, &view)) {
 			continue;
 		}
 		name[count] = vol->name;

@@ -274,14 +274,9 @@ int plan_leave_out(const Vx__Config *config, bool (*is_kept)(void *ctx, const ch
 	return changed ? 0 : -VX_E_STALE;
 }
 
-static bool disk_is_here(void *ctx, const char *diskid)
-{
-	return plan_disk_by_id(ctx, diskid) != NULL;
-}
-
 void plan_disk_place_copies(struct plan_work *work)
 {
-	copies_place(work->after, disk_is_here, work);
+	copies_place(work->after, plan_disk_is_seen, work);
 	for (size_t i = 0; i < work->after->n_dm; i++) {
 		const Vx__Dm *dm = work->after->dm[i];
 		const Vx__Dm *before = work->before != NULL ? config_dm_rid(work->before, dm->rid) : NULL;

@@ -166,11 +166,6 @@ static const Vx__Dm *volume_disk_missed(const struct plan_work *work, const Vx__
 	return NULL;
 }
 
-static bool disk_is_accessible(void *ctx, const char *diskid)
-{
-	return plan_disk_by_id(ctx, diskid) != NULL;
-}
-
 /*
  * The first write to an origin that starts without its cache loses the snapshots. But a dead cache
  * must not keep the origin from starting (V136).
@@ -184,7 +179,7 @@ static int link_start_needed(struct plan_work *work, const Vx__Vol *vol, uint64_
 	    volume_is_started(needed) || !volume_is_startable(work->after, needed)) {
 		return 0;
 	}
-	handover_start(work->after, needed, disk_is_accessible, work);
+	handover_start(work->after, needed, plan_disk_is_seen, work);
 
 	const Vx__Dm *missed = user_starts ? NULL : volume_disk_missed(work, needed);
 

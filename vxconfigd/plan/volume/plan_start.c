@@ -121,11 +121,6 @@ static void start_warn_stale(struct plan_work *work, const Vx__Vol *vol)
 	}
 }
 
-static bool disk_is_accessible(void *ctx, const char *diskid)
-{
-	return plan_disk_by_id(ctx, diskid) != NULL;
-}
-
 static int start_one(struct plan_work *work, Vx__Vol *vol)
 {
 	int error = plan_start_check(work, vol);
@@ -133,7 +128,7 @@ static int start_one(struct plan_work *work, Vx__Vol *vol)
 	if (error != 0) {
 		return error;
 	}
-	handover_start(work->after, vol, disk_is_accessible, work);
+	handover_start(work->after, vol, plan_disk_is_seen, work);
 	start_warn_stale(work, vol);
 	return plan_start_one(work, vol);
 }

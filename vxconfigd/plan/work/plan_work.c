@@ -263,6 +263,11 @@ const Vx__DiskInfo *plan_disk_by_id(const struct plan_work *work, const char *di
 	return NULL;
 }
 
+bool plan_disk_is_seen(void *ctx, const char *diskid)
+{
+	return plan_disk_by_id(ctx, diskid) != NULL;
+}
+
 const Vx__Dm *plan_disk_missed(const struct plan_work *work, const Vx__Plex *plex)
 {
 	for (size_t i = 0; i < work->after->n_sd; i++) {

@@ -106,6 +106,8 @@ void plan_warn_common_domains(struct plan_work *work, const Vx__Config *before);
 void plan_add_label(struct plan *plan, const char *diskid);
 /* The disk of this node that has that id, NULL if it is not seen. */
 const Vx__DiskInfo *plan_disk_by_id(const struct plan_work *work, const char *diskid);
+/* The same as a callback; ctx is the work. */
+bool plan_disk_is_seen(void *ctx, const char *diskid);
 /* A disk of the plex that this node does not see; NULL: it sees all. */
 const Vx__Dm *plan_disk_missed(const struct plan_work *work, const Vx__Plex *plex);
 /* Returns true if this node can access an up-to-date plex of the volume. */
