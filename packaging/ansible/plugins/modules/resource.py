@@ -161,12 +161,16 @@ def same_value(present: str | None, wanted: str) -> bool:
     return present is not None and present.replace(*directories) == wanted.replace(*directories)
 
 
+def parameters_of(primitive: Element) -> dict[str | None, str | None]:
+    return {pair.get("name"): pair.get("value") for pair in primitive.findall("instance_attributes/nvpair")}
+
+
 def check_new_mount(session: Session, wanted: dict[str, Any], section: Element) -> None:
     """The agent Filesystem takes any mount at its directory for its own, so data would go to another volume."""
     directory = PurePosixPath(str(wanted["directory"]))
     for other in section.iterfind(".//primitive[@type='Filesystem']"):
-        values = {pair.get("name"): pair.get("value", "") for pair in other.findall("instance_attributes/nvpair")}
-        device, used = values.get("device", ""), PurePosixPath(values.get("directory", ""))
+        values = parameters_of(other)
+        device, used = values.get("device") or "", PurePosixPath(values.get("directory") or "")
         if not device.startswith("/dev/vx/"):
             continue
         if used == directory or same_value(device, str(wanted.get("device"))):
@@ -181,7 +185,7 @@ def update_member(session: Session, member: dict[str, Any], present: Element | N
     if present is None or present.get("type") != member["agent"].split(":")[-1]:
         session.fail(f"Pacemaker has a resource that uses an id of this one, but no {member['agent']} named {member['id']}. "
                      "Choose another name.")
-    values = {pair.get("name"): pair.get("value") for pair in present.findall("instance_attributes/nvpair")}
+    values = parameters_of(present)
     for name, value in member["params"].items():
         if same_value(values.get(name), text_of(name, value)):
             continue
