@@ -2,6 +2,7 @@
 /* What vxbackup records in the configuration. */
 #include "base/model/backup_tags.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/format/cow_size.h"
@@ -20,4 +21,15 @@ bool volume_is_backup_snapshot(const Vx__Vol *vol)
 {
 	return volume_is_cached(vol) &&
 	       strncmp(vol->name, BACKUP_SNAPSHOT_PREFIX, strlen(BACKUP_SNAPSHOT_PREFIX)) == 0;
+}
+
+struct backup_job backup_job_of_snapshot(const char *name)
+{
+	struct backup_job job = { "" };
+
+	if (strncmp(name, BACKUP_SNAPSHOT_PREFIX, strlen(BACKUP_SNAPSHOT_PREFIX)) == 0) {
+		name += strlen(BACKUP_SNAPSHOT_PREFIX);
+		snprintf(job.text, sizeof(job.text), "%.*s", (int)strcspn(name, "-"), name);
+	}
+	return job;
 }

@@ -47,8 +47,8 @@ has_mirrors() {	# has_mirrors VOLUME COUNT
 	on a vxstatus --json | jq ".volumes[] | select(.name == \"$1\") | .mirrors" | tee /dev/stderr | grep -qx "$2"
 }
 
-has_tag() {	# has_tag VOLUME NAME
-	on a vxassist -g data listtag "$1" | grep -w "$2"
+failure_is_reported() {	# failure_is_reported VOLUME
+	on a sh -c 'vxstatus -q || true' | grep -A1 "last backup of volume data/$1 has failed"
 }
 
 # Prints what a restore must bring back.
@@ -141,7 +141,6 @@ check "... and a timer leaves it to the first" output_has 'another vxbackup' on 
 lab kill a vxbackup TERM
 check "a signal ends the backup" not wait $stalled
 check "... which cleans up" eval "snapshots_are 1 && test ! -e $BACKUPS/vxbackup.partial"
-# Remedy: backup.failed: Repeat it
 check "... and the status reports the failure" fails_with 'last backup of volume data/one has failed' a sh -c 'vxstatus -q >&2'
 after_qemu_io "dd if=/dev/zero of=\$(ls $RAW/vxb-*-3-1) bs=4k count=1 conv=notrunc,fsync status=none"
 check "a write to the new snapshot fails the backup" fails_with 'its snapshot was written to' a env "$HOOKED" vxbackup make "$BACKUPS"
@@ -162,7 +161,7 @@ check "the earlier backups are good" states_are '1:good 2:good'
 check "the next backup is still an increment" makes a '.number == 3 and .parent == 2'
 check "... and has the data" restores 3
 check "what node b has left is gone" snapshots_are 1
-check "... and so is the failure" not has_tag one vxbackup_failed
+check "... and so is the failure" not failure_is_reported one
 
 echo "# broken chains, and the rotation"
 check "a chain ends after two increments" makes_full 'all its increments'
@@ -268,5 +267,24 @@ check "a second chain begins" on a vxbackup -o full make "$BACKUPS" keep=2
 check "its image decays" on a sh -c "printf XXXX | dd of=$BACKUPS/000003/busy.qcow2 bs=1 seek=1000000 conv=notrunc"
 check "the backup that would end the first chain notices that" fails_with 'Backup 3: is damaged' a vxbackup make "$BACKUPS"
 check "... and removes nothing" states_are '1:good 2:good 3:damaged 4:broken'
-check "... and the status warns" has_tag busy vxbackup_failed
+check "... and the status warns" failure_is_reported busy
 check "the next backup is a full one" output_has 'Backup 5 is a full one' on a vxbackup make "$BACKUPS"
+check "... which ends the warning" not failure_is_reported busy
+
+echo "# failures outside the copy"
+check "an older image decays" on a sh -c "printf XXXX | dd of=$BACKUPS/000002/busy.qcow2 bs=1 conv=notrunc"
+check "the verification finds that" fails_with 'Backup 2: is damaged' a vxbackup verify "$BACKUPS"
+check "... and the status warns" failure_is_reported busy
+check "a timer makes the next backup" output_has 'Backup 6 is' on a vxbackup make "$BACKUPS" age=12
+check "... which ends the warning" not failure_is_reported busy
+check "the directory becomes read-only" on a sh -ec "mount --bind $BACKUPS /mnt; mount -o remount,bind,ro /mnt"
+check "a timer fails there" fails_with 'Read-only' a vxbackup make /mnt age=12
+check "... but no backup was due" not failure_is_reported busy
+check "a backup that is due fails too" fails_with 'Read-only' a vxbackup make /mnt
+check "... and the status names the directory" output_has 'vxbackup make /mnt;' failure_is_reported busy
+# Remedy: backup.failed: Repeat it
+check "it is repeated in a writable directory" on a sh -ec 'mount -o remount,bind,rw /mnt; vxbackup make /mnt'
+check "... which ends the warning" not failure_is_reported busy
+check "another backup fails" fails_with typo a vxbackup make /mnt cache=typo
+check "those backups have ended" on a sh -ec "$(failure_is_reported busy | grep -o 'vxassist -g data removetag .*')"
+check "... and so has the warning" not failure_is_reported busy

@@ -381,7 +381,7 @@ START_TEST(backups_fail_grow_old_and_are_half_restored)
 	ck_assert_str_eq(problems("ok"), "");
 	replies.time_ms += 1000;
 	ck_assert_str_eq(problems("warning"), "backup.overdue");
-	volume_tag_set(vol, VOLUME_TAG_FAILED, "2000");
+	volume_tag_set(vol, VOLUME_TAG_FAILED "1a9e7f", "/backups/shop");
 	ck_assert_str_eq(problems("warning"), "backup.failed backup.overdue");
 	volume_tag_set(vol, VOLUME_TAG_RESTORING, "7");
 	local->rid = vol->rid;

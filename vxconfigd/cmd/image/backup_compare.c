@@ -15,9 +15,10 @@
 #include "vxconfigd/cmd/image/backup_base.h"
 #include "vxconfigd/cmd/print/json.h"
 
-static int differ(const struct backup_run *run, const char *image, const char *snapshot,
+static int differ(struct backup_run *run, const char *image, const char *snapshot,
 		  const char *reason)
 {
+	run->has_failed = true;
 	return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NOT_EQUAL, image, snapshot, reason);
 }
 

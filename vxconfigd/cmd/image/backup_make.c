@@ -24,6 +24,7 @@
 #include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/image/backup_base.h"
+#include "vxconfigd/cmd/image/backup_failure.h"
 #include "vxconfigd/cmd/image/backup_layout.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/json.h"
@@ -471,28 +472,10 @@ static void volumes_tag(struct backup_run *run, const struct json_object *backup
 	char time[VX_WORD_MAX];
 
 	snprintf(time, sizeof(time), "%" PRId64, fact_number(backup, "time_s"));
+	backup_failure_clear(run);
 	FACT_FOR_EACH (volume, backup, "volumes") {
-		const char *name = fact_text(volume, "name");
-		const Vx__Vol *vol = reply_volume(run->reply, name);
-
-		if (vol != NULL && volume_tag_value(vol, VOLUME_TAG_FAILED) != NULL) {
-			(void)backup_tag_remove(run, name, VOLUME_TAG_FAILED);
-		}
-		(void)backup_tag_set(run, name, VOLUME_TAG_BACKUP, time);
+		(void)backup_tag_set(run, fact_text(volume, "name"), VOLUME_TAG_BACKUP, time);
 		(void)base_record(run, backup, volume);
-	}
-}
-
-static void volumes_tag_failure(struct backup_run *run)
-{
-	char time[VX_WORD_MAX];
-
-	snprintf(time, sizeof(time), "%" PRIu64, clock_wall_ms() / 1000);
-	FACT_FOR_EACH (volume, backup_query_quietly(run) ? run->repository.job : NULL, "volumes") {
-		if (reply_volume(run->reply, fact_text(volume, "name")) != NULL) {
-			(void)backup_tag_set(run, fact_text(volume, "name"), VOLUME_TAG_FAILED,
-					     time);
-		}
 	}
 }
 
@@ -587,14 +570,15 @@ static void backup_tell(const struct backup_run *run, struct json_object *backup
 
 /* A timer on each node passes age=. A backup from the future is due, or a wrong clock would stop
  * all backups. */
-static const char *reason_to_skip(const struct backup_run *run, int64_t age_h)
+static const char *reason_to_skip(struct backup_run *run, int64_t age_h)
 {
 	const struct json_object *last = repository_newest(&run->repository);
 	const int64_t passed_s = (int64_t)(clock_wall_ms() / 1000) - fact_number(last, "time_s");
 	const char *reason = "this node has not activated the disk group";
 	Vx__Reply *groups = NULL;
 
-	if (backup_is_good(last) && age_h > 0 && passed_s > -HOUR_S && passed_s < age_h * HOUR_S) {
+	if (backup_is_good(last) && age_h > 0 && passed_s > -HOUR_S && passed_s < age_h * HOUR_S &&
+	    !backup_failure_is_pending(run)) {
 		return "the last one is recent";
 	}
 	if (client_list(&run->io->client, VERB_vxdg_list, "", &groups) != 0) {
@@ -636,19 +620,25 @@ int backup_make(struct backup_run *run)
 		exit_code = run->is_dry ? 0 : backup_write(run, backup, base);
 	}
 	if (exit_code != 0) {
-		if (!run->is_dry && repository_newest(&run->repository) != NULL) {
-			volumes_tag_failure(run);
-		}
+		run->has_failed = true;
 		json_object_put(backup);
 		return exit_code;
 	}
 	backup_tell(run, backup);
 	exit_code = run->is_dry ? 0 : repository_load(&run->repository) ?: rotate(run, backup, false);
-	if (exit_code != 0) {
-		volumes_tag_failure(run);
-	}
+	run->has_failed = exit_code != 0;
 	report_end(run, backup);
 	return exit_code;
+}
+
+bool backup_is_due(struct backup_run *run)
+{
+	const char *group = fact_text(repository_newest_good(&run->repository), "group");
+	int64_t age_h = -1;
+
+	snprintf(run->group, sizeof(run->group), "%s", group);
+	return backup_number(run, "age", 0, &age_h) == 0 &&
+	       (age_h < 0 || group[0] == '\0' || reason_to_skip(run, age_h) == NULL);
 }
 
 int backup_skip(const struct backup_run *run, const char *reason)

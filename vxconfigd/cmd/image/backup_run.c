@@ -250,6 +250,7 @@ int backup_check_volume(struct backup_run *run, int64_t number, const char *name
 	const struct json_object *volume = backup_volume(backup, name);
 
 	if (volume == NULL) {
+		run->has_failed = true;
 		return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_DAMAGED, (long long)number,
 				"backup.json", "it is missing or not valid");
 	}
@@ -262,6 +263,7 @@ int backup_check_volume(struct backup_run *run, int64_t number, const char *name
 	if (image_check(&work, sum)) {
 		return 0;
 	}
+	run->has_failed = true;
 	if (!run->is_dry) {
 		repository_mark(&run->repository, number, true);
 	}

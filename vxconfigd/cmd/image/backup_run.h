@@ -16,6 +16,7 @@ struct backup_run {
 	bool is_dry, is_json;
 	struct repository repository;
 	bool is_new_job; /* Its id must be on disk before a snapshot has it in its name. */
+	bool has_failed; /* A backup has failed or is damaged, unlike after a mistyped command. */
 	char group[VX_NAME_MAX + 1];
 	Vx__Reply *reply; /* the last one of backup_query() */
 	struct repository_path image;
@@ -34,6 +35,8 @@ int backup_restore(struct backup_run *run);
 /* Compares the images of a backup with the data that the volumes had then, as far as they have it.
  */
 int backup_compare(struct backup_run *run, const struct json_object *backup);
+/* Returns false if "make" would do nothing because of age=. */
+bool backup_is_due(struct backup_run *run);
 /* Says why "make" with age= does nothing, and returns 0. */
 int backup_skip(const struct backup_run *run, const char *reason);
 

@@ -229,14 +229,13 @@ static int job_load(struct repository *repository)
 	return 0;
 }
 
-int repository_load(struct repository *repository)
+int repository_load_backups(struct repository *repository)
 {
 	struct dirent **entry = NULL;
 	int count = scandir(repository->path, &entry, entry_is_backup, alphasort);
 
 	if (count < 0) {
-		return complain(repository->err, TOOL, SAY_FILE_UNREADABLE, repository->path,
-				strerror(errno));
+		return -errno;
 	}
 	json_object_put(repository->catalog);
 	repository->catalog = facts_new();
@@ -246,7 +245,16 @@ int repository_load(struct repository *repository)
 		free(entry[i]);
 	}
 	free((void *)entry);
-	return job_load(repository);
+	return 0;
+}
+
+int repository_load(struct repository *repository)
+{
+	const int error = repository_load_backups(repository);
+
+	return error == 0 ? job_load(repository)
+			  : complain(repository->err, TOOL, SAY_FILE_UNREADABLE, repository->path,
+				     strerror(-error));
 }
 
 /* ---- writing ---- */

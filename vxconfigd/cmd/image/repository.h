@@ -35,6 +35,8 @@ struct repository_path {
 int repository_open(struct repository *repository, const char *path, enum repository_use use);
 /* Reads the job and the backups, also anew. */
 int repository_load(struct repository *repository);
+/* Reads only the backups. Returns 0 or -errno, and prints nothing. */
+int repository_load_backups(struct repository *repository);
 void repository_close(struct repository *repository);
 
 __attribute__((format(printf, 2, 3))) struct repository_path

@@ -12,7 +12,7 @@
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/utilities.h"
-#include "vxconfigd/cmd/image/backup_run.h"
+#include "vxconfigd/cmd/image/backup_failure.h"
 #include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/unit.h"
 
@@ -154,6 +154,29 @@ static enum repository_use verb_use(const struct backup_run *run)
 		       : REPOSITORY_READ;
 }
 
+/* A directory that cannot be locked, such as a read-only one, may still name its volumes. */
+static int directory_run(struct backup_run *run, const char *path, int open_error)
+{
+	const bool makes = command_is(run->command, VERB_vxbackup_make);
+	int exit_code = 0;
+
+	if (open_error != 0) {
+		exit_code = complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_DIRECTORY, path,
+				     strerror(-open_error));
+		if (makes && open_error != -ENAMETOOLONG && run->repository.path != NULL) {
+			(void)repository_load_backups(&run->repository);
+		}
+	} else {
+		exit_code = repository_load(&run->repository);
+	}
+	if (exit_code == 0) {
+		return verb_run(run);
+	}
+	run->has_failed =
+		makes && repository_newest(&run->repository) != NULL && backup_is_due(run);
+	return exit_code;
+}
+
 static int vxbackup_main(const struct tool_io *io, const struct command *command)
 {
 	struct backup_run run = { .io = io,
@@ -177,11 +200,11 @@ static int vxbackup_main(const struct tool_io *io, const struct command *command
 		exit_code = request_attr(run.typed, "age") != NULL
 				    ? backup_skip(&run, "another vxbackup is using the directory")
 				    : complain(io->err, BACKUP_TOOL, SAY_IMAGE_LOCKED, path);
-	} else if (error != 0) {
-		exit_code =
-			complain(io->err, BACKUP_TOOL, SAY_IMAGE_DIRECTORY, path, strerror(-error));
 	} else {
-		exit_code = repository_load(&run.repository) ?: verb_run(&run);
+		exit_code = directory_run(&run, path, error);
+	}
+	if (run.has_failed) {
+		backup_failure_record(&run);
 	}
 	repository_close(&run.repository);
 	proto_free(run.reply);

@@ -15,6 +15,10 @@ struct json_object *status_model(const struct status_replies *replies);
 
 /* For the parts of the model. */
 void status_add_storage(struct json_object *model, const struct status_replies *replies);
+void status_add_backup(struct json_object *volume, const Vx__Vol *vol, uint64_t now_s);
+/* "volumes" has an item of the model for each volume of the group, in the same order. */
+void status_add_unfinished_backups(struct json_object *const *volumes, const Vx__Config *config,
+				   uint64_t now_s);
 void status_add_task(struct json_object *model, const Vx__Task *info);
 /* The model must have its groups and tasks already. */
 void status_add_snapshots(struct json_object *model, const struct status_replies *replies);

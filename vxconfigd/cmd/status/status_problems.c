@@ -17,7 +17,9 @@
 
 #define LONG_FREEZE_MS 10000
 #define BACKUP_OVERDUE_S (INT64_C(2) * 86400) /* as in the alert VxhaBackupOld */
+#define BACKUP_LONGEST_S (INT64_C(20) * 3600) /* as in vxha-backup@.service */
 #define CLUSTER_FILE_SYSTEMS "gfs2 ocfs2 vxfs"
+#define SHELL_SPECIAL " !\"#$&'()*;<>?[\\]`{|}"
 #define START_NODE "pcs cluster start, or crm cluster start; after a standby: pcs node unstandby"
 
 /* From the worst to the best. */
@@ -627,9 +629,25 @@ static void judge_backup(struct judge *judge, const struct json_object *volume)
 		return;
 	}
 	if (fact_flag(volume, "backup_failed")) {
+		const char *directory = fact_text(volume, "backup_failed_directory");
+		const bool is_word =
+			directory[0] == '/' && strpbrk(directory, SHELL_SPECIAL) == NULL;
+
 		problem(judge, WARNING, "backup.failed", volume,
-			"The last backup of volume %s/%s has failed.", group, name);
-		remedy(judge, "Repeat it, which prints the cause: vxbackup make DIRECTORY");
+			"The last backup of volume %s/%s has failed, or one was found damaged.",
+			group, name);
+		remedy(judge,
+		       "Repeat it, which prints the cause: vxbackup make %s; or, if those "
+		       "backups have ended: vxassist -g %s removetag %s %s",
+		       is_word ? directory : "DIRECTORY", group, name,
+		       fact_text(volume, "backup_failed_tag"));
+	} else if (fact_number(volume, "backup_unfinished_s") > BACKUP_LONGEST_S) {
+		problem(judge, WARNING, "backup.failed", volume,
+			"A backup of volume %s/%s began %lld hours ago, and still has the snapshot "
+			"%s.",
+			group, name, (long long)fact_number(volume, "backup_unfinished_s") / 3600,
+			fact_text(volume, "backup_snapshot"));
+		remedy(judge, "Unless it is still running, repeat it: vxbackup make DIRECTORY");
 	}
 	if (fact_number(volume, "backup_age_s") > BACKUP_OVERDUE_S) {
 		problem(judge, WARNING, "backup.overdue", volume,

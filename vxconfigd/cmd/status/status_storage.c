@@ -5,7 +5,6 @@
 #include "base/format/remote_path.h"
 #include "base/format/cow_size.h"
 #include "base/format/sector_ranges.h"
-#include "base/model/backup_tags.h"
 #include "base/model/volume.h"
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/cmd/cli/heap.h"
@@ -151,23 +150,6 @@ static void add_group(struct json_object *list, const struct storage *storage)
 	json_add_number(group, "free_bytes", unused * VX_SECTOR);
 }
 
-static void add_backup(struct json_object *volume, const Vx__Vol *vol, uint64_t now_s)
-{
-	const uint64_t time_s =
-		(uint32_t)strtoul(volume_tag_value(vol, VOLUME_TAG_BACKUP) ?: "0", NULL, 10);
-
-	json_add_number(volume, "backup_ms", time_s * 1000);
-	if (time_s != 0) {
-		json_add_number(volume, "backup_age_s", now_s - MIN(time_s, now_s));
-	}
-	json_add_bool(volume, "backup_failed", volume_tag_value(vol, VOLUME_TAG_FAILED) != NULL);
-	if (volume_awaits_image(vol)) {
-		json_add_number(
-			volume, "restoring_backup",
-			(uint32_t)strtoul(volume_tag_value(vol, VOLUME_TAG_RESTORING), NULL, 10));
-	}
-}
-
 static void add_volume(struct json_object *list, struct storage *storage, size_t index)
 {
 	const Vx__Config *config = storage->config;
@@ -188,7 +170,7 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	json_add_bool(volume, "needs_sync", volume_needs_sync(vol));
 	json_add_number(volume, "size_bytes", vol->len * VX_SECTOR);
 	json_add_text(volume, "comment", vol->comment);
-	add_backup(volume, vol, storage->time_s);
+	status_add_backup(volume, vol, storage->time_s);
 	json_add_number(volume, "dirty_regions", 0);
 	json_add_number(volume, "unreadable_bytes", 0);
 	json_add_text(volume, "device_error", "");
@@ -555,6 +537,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	for_each_subdisk (sd, config) {
 		add_subdisk(&storage, sd);
 	}
+	status_add_unfinished_backups(storage.volume, config, storage.time_s);
 	add_availability(&storage);
 	add_common_domains(&storage);
 	add_absent_hosts(&storage);
