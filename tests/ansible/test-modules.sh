@@ -63,6 +63,13 @@ check "... and only once" gives '.changed == false' conf "$good"
 echo 'relocation_delay = 1800' >>"$WORK/vxha.conf"
 check "a bad line from earlier is reported" refuses 'Line 4: unknown key' conf "$good"
 check "... and null removes it" gives .changed conf "$(conf '"relocation_delay": null')"
+touch "$WORK/my lun2"
+nothing="\"disks\": [\"$WORK/lun*\", \"$WORK/bin\"]"
+check "disks that match no device get a warning" gives '.warnings[0] | test("No device")' conf "$(conf "$nothing"), $CHECK"
+check "... or are refused if the node needs one" refuses 'No device .* matches' conf "$(conf "$nothing"), \"needs_disks\": true"
+check "... and the file stays" not grep lun "$WORK/vxha.conf"
+check "one match is enough" gives '.changed and .warnings == null' conf \
+	"$(conf "\"disks\": [\"$WORK/lun*\", \"$WORK/my lun{1..3}\"]"), \"needs_disks\": true"
 rm "$WORK/bin/vxconfigd"
 mock vxconfigd '*) exit 2'
 check "an older release gets its keys, with a warning" gives '.warnings[0] | test("not checked")' conf "$(conf '"debug": true')"
@@ -98,6 +105,31 @@ check "check mode reports an unknown group" refuses 'no disk group other' volume
 	"\"group\": \"other\", \"name\": \"db\", \"size\": \"1g\", \"group_pending\": false, $CHECK"
 check "a volume of a destroyed group is absent" gives '.changed == false' volume '"group": "other", "name": "db", "state": "absent"'
 check "... but not one of a deported group" refuses 'not imported' volume '"group": "deported", "name": "db", "state": "absent"'
+check "a new file system gets its block device despite block=off" gives '.warnings and (.commands[0] | [scan("block=o.")] == ["block=on"])' \
+	volume "\"group\": \"data\", \"name\": \"new\", \"size\": \"1g\", \"fstype\": \"xfs\", \"attributes\": {\"block\": false}, $CHECK"
+mock vxprint "*) echo '{\"groups\": [{\"records\": [{\"block\": false}]}]}'"
+mock vxvol
+check "a volume that exists gets one for its mount" gives '.commands == ["vxvol -g data set block=on db"]' volume "$volume, \"needs_block\": true, $CHECK"
+resource_has() {	# resource_has AGENT NAME=VALUE...
+	local pair pairs=''
+
+	for pair in "${@:2}"; do
+		pairs+="<nvpair name=\"${pair%=*}\" value=\"${pair#*=}\"/>"
+	done
+	mock cibadmin "*) echo '<resources><primitive id=\"user\" type=\"$1\"><instance_attributes>$pairs</instance_attributes></primitive></resources>'"
+}
+absent="$volume, \"state\": \"absent\""
+resource_has vxvol diskgroup=data volume=db
+check "a volume with a resource is not removed" refuses 'resources use it: user' volume "$absent"
+check "... which the playbook can ask beforehand" refuses 'resources use it: user' volume_unused "$volume"
+resource_has Filesystem device=/dev/vx/blk/data/db
+check "... nor one that a resource mounts" refuses 'resources use it' volume "$absent"
+resource_has vxdg diskgroup=data 'volumes=web db'
+check "... nor one that its group must start" refuses 'resources use it' volume "$absent"
+resource_has vxvol diskgroup=other volume=db device=/dev/vx/dsk/data/db2
+check "the resources of other volumes are no obstacle" gives '.commands == ["vxassist -g data remove volume db"]' volume "$absent"
+mock cibadmin '*) exit 102'
+check "... nor is a node without Pacemaker" gives '.changed == false' volume_unused "$volume"
 volume_is stopped
 check "a stopped volume is reported" refuses 'is stopped' volume "$volume"
 mock vxdg '*) echo "no permission" >&2; exit 4'

@@ -17,22 +17,22 @@ test_cleanup() {
 play() {	# play PLAYBOOK INVENTORY
 	rm -f "$WORK/contacted"
 	LC_ALL=C.UTF-8 ANSIBLE_HOME=$WORK/home ANSIBLE_COLLECTIONS_PATH=$WORK ANSIBLE_SSH_EXECUTABLE=$WORK/ssh \
-		ansible-playbook -i "$2" "vxha.cluster.$1" </dev/null 2>&1 | tee "$WORK/said"
+		ansible-playbook -i "$2" "$1" </dev/null 2>&1 | tee "$WORK/said"
 }
 
 refuses() {	# refuses PLAYBOOK HOST...
 	echo "{vxha: {hosts: {$(printf '%s,' "${@:2}")}}}" >"$WORK/inventory.yml"
-	play "$1" "$WORK/inventory.yml"
+	play "vxha.cluster.$1" "$WORK/inventory.yml"
 	grep -q 'failed=1' "$WORK/said" && [ ! -e "$WORK/contacted" ]
 }
 
 accepts() {
-	play site "$1"
+	play vxha.cluster.site "$1"
 	[ -e "$WORK/contacted" ] && ! grep 'failed=[1-9]' "$WORK/said"
 }
 
 said() {	# said HOST REGEX
-	output_has "^fatal: .$1.: .*$2" cat "$WORK/said"
+	output_has "^(fatal|failed): .$1.[: ].*$2" cat "$WORK/said"
 }
 
 mkdir -p "$WORK/ansible_collections/vxha"
@@ -64,3 +64,32 @@ check "... with the variable's name" said n2 'vxha_node_data_address for all nod
 check "the upgrade refuses a time that is no number" refuses upgrade 'n1: {vxha_upgrade_stop_wait_s: 1h}'
 check "the example with a SAN is accepted" accepts "$COLLECTION/examples/inventory.yml"
 check "the example with local disks is accepted" accepts "$COLLECTION/examples/local-disks.yml"
+
+echo "# what only a node can tell: this machine is the node, with a mock cibadmin, and check mode keeps it unchanged"
+mkdir "$WORK/bin"
+ln -s "$COLLECTION/../../build/bin/vxconfigd" "$WORK/bin"
+cat >"$WORK/bin/cibadmin" <<'END'
+#!/bin/sh
+echo '<resources><primitive id="db-fs"><instance_attributes><nvpair name="device" value="/dev/vx/dsk/data/db"/></instance_attributes></primitive></resources>'
+END
+chmod +x "$WORK/bin/cibadmin"
+cat >"$WORK/validate.yml" <<END
+- hosts: vxha
+  gather_facts: false
+  connection: local
+  check_mode: true
+  environment: {PATH: "$WORK/bin:$PATH"}
+  module_defaults: {vxha.cluster.conf: {path: $WORK/vxha.conf}}
+  vars: {ansible_python_interpreter: /usr/bin/python3, ansible_remote_tmp: $WORK/tmp, vxha_conf: {disks: $WORK/lun*}}
+  tasks:
+    - include_role: {name: vxha.cluster.storage, tasks_from: validate}
+    - include_role: {name: vxha.cluster.install, tasks_from: validate}
+END
+exported='vxha_groups: [{name: data, disks: {d1: {host: server, device: sdb}, d2: server_sdc}}]'
+echo "{vxha: {hosts: {san: {vxha_groups: [{name: data, disks: {d1: sdb}}]}, server: {$exported}, diskless: {$exported},
+	remover: {vxha_volumes: [{$db, state: absent}]}}}}" | tr -d '\t' >"$WORK/inventory.yml"
+play "$WORK/validate.yml" "$WORK/inventory.yml" >/dev/null || true
+check "a pattern without a match is refused with a SAN" said san 'No device'
+check "... and on the host of a local disk" said server 'No device'
+check "... but not on a node without disks" output_has '^diskless .*failed=0' cat "$WORK/said"
+check "the removal of a volume with resources is refused" said remover 'resources use it: db-fs'

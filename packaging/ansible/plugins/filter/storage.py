@@ -86,6 +86,13 @@ def local_devices(groups: list[Entry], host: str) -> list[str]:
             if isinstance(disk, Mapping) and disk["host"] == host]
 
 
+def needs_disks(groups: list[Entry], host: str, nodes: list[str]) -> bool:
+    """Returns whether the host must have a device. A name such as n2_sdb is that of a disk which the node n2 exports."""
+    exported = tuple(f"{str(node).split('.')[0]}_" for node in nodes)
+    return any(disk.get("host") == host if isinstance(disk, Mapping) else not str(disk).startswith(exported)
+               for group in groups for disk in group["disks"].values())
+
+
 def with_disk_ids(disks: Entry, hostvars: Mapping[str, Any]) -> Entry:
     """Adds to each local disk the id that its host has registered in vxha_exports, if the host has taken part."""
     def complete(disk: Entry) -> Entry:
@@ -97,4 +104,5 @@ def with_disk_ids(disks: Entry, hostvars: Mapping[str, Any]) -> Entry:
 
 class FilterModule:
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {"storage_errors": storage_errors, "local_devices": local_devices, "with_disk_ids": with_disk_ids}
+        return {"storage_errors": storage_errors, "local_devices": local_devices, "needs_disks": needs_disks,
+                "with_disk_ids": with_disk_ids}

@@ -2,9 +2,15 @@
 """Reads a vxha.conf with the parser of the daemons."""
 from __future__ import annotations
 
+import ctypes
+import os
+import re
+from pathlib import Path
+
 from ansible_collections.vxha.cluster.plugins.module_utils.session import NOT_INSTALLED, Session
 
 CONF_FILE = "/etc/vxha/vxha.conf"
+GLOB_BRACE = 1 << 10
 UNKNOWN_OPTION = 2  # Releases before 0.5.0 lack --check-conf.
 
 
@@ -22,3 +28,20 @@ def read_settings(session: Session, path: str) -> tuple[dict[str, str], list[str
         raise ConfError(" ".join(remarks))
     pairs = (line.partition(" = ") for line in out.splitlines())
     return {key: value for key, _, value in pairs}, remarks
+
+
+class Glob(ctypes.Structure):
+    """This is glob_t, with room for the members that follow these two."""
+    _fields_ = [("count", ctypes.c_size_t), ("paths", ctypes.POINTER(ctypes.c_char_p)), ("rest", ctypes.c_char * 256)]
+
+
+def matches_device(patterns: str) -> bool:
+    """Takes `disks` as the parser prints it. Python's glob lacks the braces and escapes of the daemons' glob(3)."""
+    libc = ctypes.CDLL(None)
+    paths: list[bytes] = []
+    for pattern in re.findall(r"(?:\\.|\S)+", patterns):
+        found = Glob()
+        if libc.glob(os.fsencode(pattern), GLOB_BRACE, None, ctypes.byref(found)) == 0:
+            paths += found.paths[:found.count]
+            libc.globfree(ctypes.byref(found))
+    return any(path.is_block_device() or path.is_file() for path in (Path(os.fsdecode(item)) for item in paths))

@@ -7,7 +7,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.vxha.cluster.plugins.module_utils.session import Session
-from ansible_collections.vxha.cluster.plugins.module_utils.settings import CONF_FILE, ConfError, read_settings
+from ansible_collections.vxha.cluster.plugins.module_utils.settings import CONF_FILE, ConfError, matches_device, read_settings
 
 DOCUMENTATION = """
 module: conf
@@ -25,6 +25,10 @@ options:
     description: The file.
     type: path
     default: /etc/vxha/vxha.conf
+  needs_disks:
+    description: Whether to fail if no device of this node matches C(disks). Otherwise a value without a match gets a warning.
+    type: bool
+    default: false
 """
 
 EXAMPLES = """
@@ -69,6 +73,16 @@ def read_text(path: str) -> str:
         return file.read()
 
 
+def check_disks(session: Session, patterns: str) -> None:
+    params = session.module.params
+    if not (params["needs_disks"] or params["settings"].get("disks")) or matches_device(patterns):
+        return
+    problem = f"No device of this node matches disks = {patterns}."
+    if params["needs_disks"]:
+        session.fail(f"{problem} Attach the disks, or correct the variable. {params['path']} stays as it is.")
+    session.module.warn(problem)
+
+
 def check(session: Session, candidate: str) -> dict[str, str]:
     path = session.module.params["path"]
     try:
@@ -82,12 +96,13 @@ def check(session: Session, candidate: str) -> dict[str, str]:
         return {}
     for remark in result[1]:
         session.module.warn(f"{path}, line {remark}")
+    check_disks(session, result[0].get("disks", ""))
     return result[0]
 
 
 def main() -> None:
-    module = AnsibleModule({"settings": {"type": "dict", "required": True}, "path": {"type": "path", "default": CONF_FILE}},
-                           supports_check_mode=True)
+    module = AnsibleModule({"settings": {"type": "dict", "required": True}, "path": {"type": "path", "default": CONF_FILE},
+                            "needs_disks": {"type": "bool", "default": False}}, supports_check_mode=True)
     session, path = Session(module), os.path.realpath(module.params["path"])
     before = read_text(path)
     lines = before.splitlines()

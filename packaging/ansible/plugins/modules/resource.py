@@ -10,7 +10,7 @@ from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.vxha.cluster.plugins.module_utils.pacemaker import failed_starts, read_status, text_of
+from ansible_collections.vxha.cluster.plugins.module_utils.pacemaker import failed_starts, parameters_of, read_status, text_of
 from ansible_collections.vxha.cluster.plugins.module_utils.session import CIB_NOT_CONNECTED, Session
 
 DOCUMENTATION = """
@@ -159,10 +159,6 @@ def same_value(present: str | None, wanted: str) -> bool:
     """Both directories name the block device of a volume, so a change of compat leaves a mount valid."""
     directories = ("/dev/vx/blk/", "/dev/vx/dsk/")
     return present is not None and present.replace(*directories) == wanted.replace(*directories)
-
-
-def parameters_of(primitive: Element) -> dict[str | None, str | None]:
-    return {pair.get("name"): pair.get("value") for pair in primitive.findall("instance_attributes/nvpair")}
 
 
 def check_new_mount(session: Session, wanted: dict[str, Any], section: Element) -> None:

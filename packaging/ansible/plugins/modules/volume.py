@@ -9,6 +9,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.vxha.cluster.plugins.module_utils.disks import list_disks
+from ansible_collections.vxha.cluster.plugins.module_utils.pacemaker import require_unused
 from ansible_collections.vxha.cluster.plugins.module_utils.session import VXCONFIGD_NOT_RUNNING, Session
 from ansible_collections.vxha.cluster.plugins.module_utils.sizes import SECTOR_BYTES, SIZE_FORM, sectors_of
 
@@ -30,7 +31,7 @@ options:
     type: str
     required: true
   state:
-    description: C(absent) removes the volume and its data. That fails while a node has it open.
+    description: C(absent) removes the volume and its data. That fails while a node has it open, or a resource uses it.
     type: str
     choices: [present, absent]
     default: present
@@ -58,6 +59,10 @@ options:
     description: The file system of a new volume. It is resized with the volume.
     type: str
     choices: [ext4, xfs]
+  needs_block:
+    description: Sets C(block=on), which a mount needs on a node with C(compat = 1). A new volume with I(fstype) always gets it.
+    type: bool
+    default: false
   shrink:
     description:
       - Allows a smaller size and fewer mirrors.
@@ -167,22 +172,30 @@ class Volume:
         if self.wanted["exclusive"] is not None:
             attributes["exclusive"] = self.wanted["exclusive"]
         attributes.update(self.wanted["attributes"])
+        if self.wanted["fstype"] or self.wanted["needs_block"]:
+            if attributes.get("block", True) not in (True, "on"):
+                self.session.module.warn(f"Volume {self.name} gets block=on, because its file system needs a block device.")
+            attributes["block"] = True
         words = [f"{key}={['off', 'on'][value] if isinstance(value, bool) else value}" for key, value in attributes.items()]
         if self.wanted["fstype"]:
-            words += ["block=on", f"tag={MKFS_TAG}"]
+            words.append(f"tag={MKFS_TAG}")
         self.change("vxassist", "make", self.name, str(self.wanted_sectors()), *words, *self.wanted["disks"])
 
     def needs_file_system(self) -> bool:
         names = self.session.run("vxassist", "-g", self.wanted["group"], "list", f"tag={MKFS_TAG}").split()
         return self.name in names
 
-    def make_file_system(self) -> None:
+    def await_block_device(self) -> str:
         device = f"/dev/vx/blk/{self.wanted['group']}/{self.name}"
         deadline = time.monotonic() + DEVICE_WAIT_S
         while not self.session.module.check_mode and not os.path.exists(device):
             if time.monotonic() > deadline:
                 self.session.fail(f"{device} does not appear. Is the disk group activated on this node?")
             time.sleep(0.2)
+        return device
+
+    def make_file_system(self) -> None:
+        device = self.await_block_device()
         if self.session.module.check_mode or self.session.attempt("blkid", "--probe", device)[0] == BLKID_FOUND_NOTHING:
             self.session.change(f"mkfs.{self.wanted['fstype']}", "-q", device)
         self.change("vxassist", "removetag", self.name, MKFS_TAG, dry_run=False)
@@ -242,15 +255,25 @@ class Volume:
         if now is not None and now["logs"] == 0:
             self.change("vxassist", "addlog", self.name, *self.wanted["disks"], dry_run=False)
 
+    def record(self) -> dict[str, Any]:
+        groups = self.session.query("vxprint", "-g", self.wanted["group"], "-v", self.name)["groups"]
+        record: dict[str, Any] = groups[0]["records"][0]
+        return record
+
+    def set_block(self) -> None:
+        if not self.record()["block"]:
+            self.change("vxvol", "set", "block=on", self.name)
+            self.await_block_device()
+
     def set_exclusive(self) -> None:
-        record = self.session.query("vxprint", "-g", self.wanted["group"], "-v", self.name)["groups"][0]["records"][0]
-        if record["exclusive"] != self.wanted["exclusive"]:
+        if self.record()["exclusive"] != self.wanted["exclusive"]:
             self.change("vxvol", "set", f"exclusive={'on' if self.wanted['exclusive'] else 'off'}", self.name)
 
     def declare(self) -> None:
         present = self.find() if self.has_group() else None
         if self.wanted["state"] == "absent":
             if present is not None:
+                require_unused(self.session, self.wanted["group"], self.name)
                 self.change("vxassist", "remove", "volume", self.name)
             return
         self.check_mode_attribute(exists=present is not None)
@@ -259,6 +282,8 @@ class Volume:
         if present is None:
             self.check_text_attributes()
             self.make()
+        elif self.wanted["needs_block"]:
+            self.set_block()
         if self.wanted["fstype"] and (present is None or self.needs_file_system()):
             self.make_file_system()
         elif present is not None and not self.wanted["fstype"] and self.needs_file_system():
@@ -284,6 +309,7 @@ def main() -> None:
         "attributes": {"type": "dict", "default": {}},
         "exclusive": {"type": "bool"},
         "fstype": {"type": "str", "choices": ["ext4", "xfs"]},
+        "needs_block": {"type": "bool", "default": False},
         "shrink": {"type": "bool", "default": False},
         "group_pending": {"type": "bool"},
     }, supports_check_mode=True)

@@ -21,3 +21,4 @@
 - name: Set the keys of vxha.conf, which the daemons read at their next start
   vxha.cluster.conf:
     settings: "{{ vxha_conf }}"
+    needs_disks: "{{ vxha_needs_disks }}"

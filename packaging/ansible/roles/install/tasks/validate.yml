@@ -10,6 +10,7 @@
 - name: Check the new vxha.conf on all nodes before one of them writes it
   vxha.cluster.conf:
     settings: "{{ vxha_conf }}"
+    needs_disks: "{{ vxha_needs_disks }}"
   check_mode: true
   diff: false
   changed_when: false

@@ -121,6 +121,7 @@
     attributes: "{{ item.attributes | default(omit) }}"
     exclusive: "{{ true if 'mount' in item else item.exclusive | default(omit) }}"
     fstype: "{{ item.fstype | default(omit) }}"
+    needs_block: "{{ 'mount' in item and vxha_manage_resources | bool and vxha_device_directory == '/dev/vx/blk' }}"
     shrink: "{{ item.shrink | default(omit) }}"
     group_pending: "{{ item.group in vxha_changed_groups }}"
   vars:
