@@ -120,7 +120,11 @@ check "fence_scsi is removed" on a cibadmin --delete --xml-text '<primitive id="
 check "b loses a disk, and the cluster its quorum server" eval 'lab disk-fail b d3 && lab cut qnetd'
 wait_for 60 "a finds both" finds a 66 "error:disks.paths warning:quorum.device" \
 	"Disk d3 of group data is not accessible on b."
+# Remedy: quorum.device: Check corosync-qdevice
+# Remedy: disks.paths: Check the cables
+check "the tool of the quorum device shows its state" output_has '^State:' on a corosync-qdevice-tool -s
 check "both come back" eval 'lab disk-heal b d3 && lab heal qnetd'
+check "b scans its disks, and recovers its plexes" on b sh -c 'vxdctl enable && vxrecover'
 wait_for 60 "node a is fit again" is_fit a
 wait_for 60 "node b has the vote of the quorum device again too" is_fit b
 check "another vxiod is installed on b, and /dev/fuse is removed" on b sh -c \
@@ -130,6 +134,14 @@ check "b finds both" finds b 66 "error:kernel.fuse warning:versions.daemons" "is
 echo "# daemons hang"
 check "vxconfigd of b hangs" lab pause b vxconfigd
 check "a misses its report" finds a 67 "skipped:disks.paths" "came from b."
+# Remedy: disks.paths: Run vxdctl check there
+# Remedy: disks.paths: See the finding cluster.daemons
+check "the check is run on b" not eval 'on b vxdctl check >"$WORK/on-b"'
+check "... and refers to another finding" grep 'See the finding cluster.daemons' "$WORK/on-b"
+check "... which names the daemon's log" grep 'Read /var/log/vxha/vxconfigd.log' "$WORK/on-b"
+# Remedy: cluster.daemons: Read /var/log
+check "it is replaced" on b sh -c 'tail /var/log/vxha/vxconfigd.log && vxconfigd -k'
+wait_for 60 "a gets its report again" is_fit a
 check "b loses power" eval 'lab autoboot off && lab crash b'
 wait_for 60 "a goes on alone" settled 1 a
 for daemon in pacemakerd pacemaker-controld pacemaker-based corosync vxclustd vxconfigd vxiod; do

@@ -24,3 +24,7 @@ check "vxiod starts with loop" start_with loop
 check "that choice needs no reason" finds 'ok.*made by loop\.'
 check "vxiod starts with ublk" start_with ublk
 check "the check reports an error" finds 'error.*no block devices: vxha.conf says block_driver = ublk'
+check "... and a remedy" finds 'Set block_driver = auto in vxha.conf, and restart vxiod'
+# Remedy: kernel.block_driver: Set block_driver = auto
+check "vxiod starts with auto again" start_with auto
+check "... which ends the error" finds 'ok.*made by loop'
