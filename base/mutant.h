@@ -420,6 +420,8 @@
 	X(D20_WITHDRAW, "a write to a copy that has not been sent holds up no view") \
 	X(D60_TEST, "a disk that keeps its data under a hole gets none") \
 	X(V178_WAIT, "a reconfiguration leaves out a log that hangs") \
+	X(T6_SLOW, "a new log on slow disks gets more time, and no view is requested") \
+	X(T6_ONCE, "a log that was too slow even then is not tried again") \
 	X(D58_SLOW, "a disk that answers slowly stays accessible") \
 	X(D58_COPIES, "a change waits for copies that answer slowly") \
 	X(V9_REJECTED, "a disk that rejects a hole gets zeroes, and keeps its plex") \

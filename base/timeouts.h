@@ -148,6 +148,7 @@
 #define VX_ABSENT_MS 10000	  /* a joiner waits for a Corosync or Pacemaker that does not run: it may be starting */
 #define VX_DRAIN_MS 20000	  /* issued I/O of suspended volumes */
 #define VX_VOTE_MS 15000	  /* votes and "prepared" of a transaction, its new logs; + S */
+#define VX_SLOW_LOG_MS 30000	  /* ... and for its new logs once more, while the disks answer (T6); + S */
 #define VX_ACK_MS 20000		  /* acknowledgements of a commit; + S */
 #define VX_IOD_WAIT_MS 5000	  /* vxconfigd waits for a vxiod that is not there */
 #define VX_SUSPEND_MS 12000   /* vxiod drains the volumes of one transaction; below VX_VOTE_MS */

@@ -318,7 +318,7 @@ void txn_step(struct txn *txn, const struct txn_event *event, struct txn_effects
 		txn_master_on_done(txn, event, fx);
 		break;
 	case TXN_EV_TIMEOUT:
-		txn_master_on_timeout(txn, fx);
+		txn_master_on_timeout(txn, event, fx);
 		break;
 	case TXN_EV_CHECKED:
 		if (txn_is_pending(txn, event)) {

@@ -90,6 +90,7 @@ struct txn_event {
 	bool format, write, dry_run; /* BEGIN */
 	bool complete;		     /* RESOLVE: the pending transaction is part of the base */
 	bool lost;		     /* RESOLVE: a member of the old view is not in the new one */
+	bool disks_answer;	     /* TIMEOUT: no disk of the group is silent (D57) */
 };
 
 enum txn_effect_type {
@@ -147,6 +148,7 @@ struct txn {
 	uint32_t answered; /* VOTING, QUIESCING: who said yes */
 	bool decided;	   /* the majority write is done */
 	bool stuck;	   /* only a new view can resolve it: who waits for its end need not */
+	bool is_slow;	   /* FORMATTING: it has got more time, because the disks answer (T6) */
 	int fail_error;	   /* ABORTING: what the utility will hear; WRITING: why the write failed */
 	uint32_t fail_node;
 	char fail_reason[VX_REASON_MAX];

@@ -56,6 +56,7 @@ static void txn_master_move(struct txn *txn, enum txn_master_state next, struct 
 	if (next == TXN_IDLE) {
 		txn->decided = false;
 		txn->stuck = false;
+		txn->is_slow = false;
 	}
 	if (next == TXN_IDLE && txn->hold) {
 		txn_fx(fx, TXN_FX_QUIET, &txn->master_ref);
@@ -240,7 +241,7 @@ uint32_t txn_awaited(const struct txn *txn)
 	return txn->master == TXN_COMMITTING ? txn_all(txn) & ~(txn->acked | txn->waived) : 0;
 }
 
-void txn_master_on_timeout(struct txn *txn, struct txn_effects *fx)
+void txn_master_on_timeout(struct txn *txn, const struct txn_event *event, struct txn_effects *fx)
 {
 	if (!txn->open) {
 		return;
@@ -250,6 +251,9 @@ void txn_master_on_timeout(struct txn *txn, struct txn_effects *fx)
 			    txn->master == TXN_VOTING ? "gave no vote in time"
 						      : "I/O of the volumes did not end in time",
 			    fx);
+	} else if (txn->master == TXN_FORMATTING && event->disks_answer && !txn->is_slow && !LIFE_MUTANT(T6_SLOW)) {
+		txn->is_slow = true; /* A new view would suspend all I/O, and wait for the same writes. */
+		txn_timer(txn, fx, VX_SLOW_LOG_MS);
 	} else if (txn->master == TXN_FORMATTING) { /* what was sent to a disk may still land */
 		txn_ask_view(txn, -VX_E_TIMEOUT, txn->view.self,
 			     "a new log was not written in time", fx);
@@ -290,9 +294,15 @@ void txn_master_applied(struct txn *txn, struct txn_effects *fx)
 	}
 }
 
+/* T6: a second attempt would take just as long. */
+static bool txn_is_too_slow(const struct txn *txn)
+{
+	return txn->master == TXN_FORMATTING && txn->is_slow && txn->stuck && !LIFE_MUTANT(T6_ONCE);
+}
+
 bool txn_goes_aside(const struct txn *txn, const uint8_t *txid)
 {
-	return (txn_can_abort(txn) || txn->master == TXN_FORMATTING) &&
+	return (txn_can_abort(txn) || txn->master == TXN_FORMATTING) && !txn_is_too_slow(txn) &&
 	       memcmp(txn->master_ref.txid, txid, ID_BYTES) == 0;
 }
 
@@ -304,6 +314,11 @@ void txn_master_on_resolve(struct txn *txn, const struct txn_event *event, struc
 	case TXN_VOTING:
 	case TXN_QUIESCING:
 	case TXN_FORMATTING:
+		if (txn_is_too_slow(txn)) {
+			txn_fx_result(fx, TXN_FX_ANSWER, &txn->master_ref, -VX_E_TIMEOUT, txn->view.self,
+				      "its disks are too slow to write the new log; vxstat -d shows their times");
+			break;
+		}
 		if (!event->lost) {
 			txn_fx(fx, TXN_FX_ASIDE, &txn->master_ref);
 			break;

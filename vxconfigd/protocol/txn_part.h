@@ -23,7 +23,7 @@ void txn_master_on_answer(struct txn *txn, const struct txn_event *event, uint32
 			  struct txn_effects *fx);
 void txn_master_on_done(struct txn *txn, const struct txn_event *event, struct txn_effects *fx);
 void txn_master_on_down(struct txn *txn, uint32_t node, struct txn_effects *fx);
-void txn_master_on_timeout(struct txn *txn, struct txn_effects *fx);
+void txn_master_on_timeout(struct txn *txn, const struct txn_event *event, struct txn_effects *fx);
 void txn_master_on_abort(struct txn *txn, const struct txn_event *event, struct txn_effects *fx);
 void txn_master_on_resolve(struct txn *txn, const struct txn_event *event, struct txn_effects *fx);
 void txn_master_applied(struct txn *txn, struct txn_effects *fx);

@@ -269,10 +269,25 @@ static void txn_drop(struct group *group, const struct txn_effect *effect)
 	}
 }
 
+/* The master's heartbeats keep the clocks of the disks running (D57). */
+static bool txn_disks_answer(const struct group *group)
+{
+	const Vx__Config *config = group->config;
+
+	for (size_t i = 0; config != NULL && i < config->n_dm; i++) {
+		const struct disk *disk = disk_by_id(group->configd->disks, config->dm[i]->diskid);
+
+		if (disk != NULL && worker_silence_ms(group->configd->worker, disk->path) >= VX_DISK_SLOW_MS) {
+			return false;
+		}
+	}
+	return true;
+}
+
 static void txn_on_timer(void *ctx)
 {
 	struct group *group = ctx;
-	const struct txn_event event = { .type = TXN_EV_TIMEOUT };
+	const struct txn_event event = { .type = TXN_EV_TIMEOUT, .disks_answer = txn_disks_answer(group) };
 
 	txn_run(group, &event);
 }
