@@ -223,6 +223,7 @@ static void format_done(struct worker_job *job)
 			   format->conf->group, format->conf->name, format->folded,
 			   format->conf->regions, format->merged->name);
 	} else if (format->error == 0) {
+		drl_disk_tell_damage(&format->live); /* The new log plexes have inherited that. */
 		log_notice("dg=%s vol=%s: new dirty region log, %u regions%s", format->conf->group,
 			   format->conf->name, format->conf->regions,
 			   format->dirty ? ", all to be synchronised" : "");
