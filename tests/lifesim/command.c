@@ -339,9 +339,11 @@ static struct result command_run(struct host *host, const struct command *comman
 	thread_sleep(20 * MS); /* The reply may overtake the load of the change. */
 	before.stays_calm = was_calm && faults.changed_us == changed_us && result.is_certain;
 	check_action(command, &before, &result);
-	/* A snapback that was cut off may have taken the snapshot before this command found it. */
-	const bool came_late = (interrupted.purpose & (RETURNS | RETAKES)) == RETURNS &&
-			       interrupted.snapshot == command->snapshot &&
+	/* A snapback or restore that was cut off may have removed the snapshot before this command
+	 * found it. */
+	const bool removes = (interrupted.purpose & (RETURNS | RETAKES)) == RETURNS ||
+			     (interrupted.purpose & (RESTORES | RETAKES)) == RESTORES;
+	const bool came_late = removes && interrupted.snapshot == command->snapshot &&
 			       strstr(result.output, "not found") != NULL;
 
 	if (command->volume != NULL && before.copies[index_of(command->volume)].mirrors > 0 &&
