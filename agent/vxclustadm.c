@@ -41,7 +41,7 @@ static const struct adm_verb adm_verb_table[] = {
 	{ "stopnode", adm_stopnode, "[-n] [--cancel] [--force] [--yield] [--timeout SECONDS]",
 	  "leave the cluster when no shared volume is open any more", 0, 0 },
 	{ "maystop", adm_maystop, "[--timeout SECONDS]",
-	  "could this node leave with its exported disks? Exit status 1: not yet", 0, 0 },
+	  "could this node leave now? Exit status 1: its disks are needed, or hang", 0, 0 },
 	{ "abortnode", adm_abortnode, "[-n] [--timeout SECONDS] [REASON]",
 	  "leave at once: I/O of this node fails (emergency)", 0, 1 },
 	{ "nodestate", adm_nodestate, "[-v] [--json]", "show the state of this node", 0, 0 },

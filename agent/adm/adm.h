@@ -60,6 +60,10 @@ typedef int adm_verb_fn(const struct adm_options *options, int count, char **wor
 	X(STOP_YIELDS, 2025, \
 	  "this node stays in the cluster: other nodes need its exported disks, and Pacemaker has work that waits for this stop") \
 	X(MAY_NOT_STOP, 2026, "this node should not be stopped now: %s (--timeout SECONDS waits)") \
+	X(STOP_HANGS, 2027, \
+	  "this node stays in the cluster: after %u s a disk has still not answered its I/O; restore the path, or fence the node") \
+	X(STOP_HANG_YIELDS, 2028, \
+	  "this node stays in the cluster until a disk has answered its I/O, and Pacemaker should not wait for that") \
 	X(COVERAGE_CIB, 2040, "cannot read Pacemaker's configuration: %s") \
 	X(COVERAGE_DISKS, 2041, "cannot get the list of disks from vxconfigd: %s") \
 	X(COVERAGE_UNKNOWN, 2042, "device %s is not known on this node (vxdisk list shows the devices)") \

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Asks the master, through this node's vxconfigd, whether the node may take its disks away. */
+/*
+ * Asks this node's vxiod whether a disk still has a timed-out transfer, and the master, through
+ * this node's vxconfigd, whether the node may take its disks away.
+ */
 #include "agent/adm/adm_leave.h"
 
 #include <poll.h>
@@ -7,6 +10,7 @@
 #include <string.h>
 
 #include "agent/adm/adm_query.h"
+#include "agent/adm/adm_volumes.h"
 #include "agent/adm/leave_policy.h"
 #include "base/errors.h"
 #include "base/ipc/ipc.h"
@@ -19,6 +23,8 @@
 #include "base/timeouts.h"
 
 #define REASONS_SIZE (8 * (size_t)VX_REASON_MAX)
+#define AWAITS_DISK "its disks have answered"
+#define AWAITS_PERMIT "it can take its exported disks away"
 
 /* The operands of a question to the master. */
 struct question {
@@ -29,23 +35,49 @@ struct question {
 
 /* What the node has been told to wait for, as a line for each thing. */
 struct wait {
+	const struct adm_options *options;
 	char reasons[REASONS_SIZE], shown[REASONS_SIZE];
 	uint64_t began_ms, answered_ms, looked_ms;
+	uint64_t end_ms; /* 0: never */
 	struct leave_watch watch;
 };
 
-/* Returns the state of a member that exports disks, which the caller frees; or else NULL. */
-static Vx__Ipc *host_state(void)
+/* Returns the state of a member, which the caller frees; or else NULL. */
+static Vx__Ipc *member_state(void)
 {
 	Vx__Ipc *answer = NULL;
 
-	if (adm_ask_state(false, &answer) == 0 && answer->adm_state->exports &&
+	if (adm_ask_state(false, &answer) == 0 &&
 	    answer->adm_state->state == VX__NODE_STATE__NODE_MEMBER &&
 	    answer->adm_state->view != NULL) {
 		return answer;
 	}
 	proto_free(answer);
 	return NULL;
+}
+
+/* out_reasons gets a line for each such volume. A vxiod that does not answer holds no stop up. */
+static enum leave_hang hang_ask(char *out_reasons)
+{
+	Vx__Ipc *answer = NULL;
+
+	out_reasons[0] = '\0';
+	if (adm_volumes_ask(&answer) != 0) {
+		return LEAVE_HANG_NONE;
+	}
+
+	const Vx__IodReport *report = answer->iod_report;
+	const enum leave_hang hang = leave_hang_of(report);
+
+	for (size_t i = 0; i < report->n_open; i++) {
+		if (leave_open_is_hang(report, report->open[i])) {
+			text_append(out_reasons, REASONS_SIZE,
+				    "\n\t%s/%s: I/O has timed out, and may still reach the disk",
+				    report->open[i]->group, report->open[i]->volume);
+		}
+	}
+	proto_free(answer);
+	return hang;
 }
 
 /* out_reasons gets a line for each thing to wait for. Returns an error if there is no answer. */
@@ -78,10 +110,20 @@ static int permit_ask(struct question *question, char *out_reasons)
 	return error;
 }
 
-static void wait_show(struct wait *wait)
+static bool wait_is_late(const struct wait *wait)
+{
+	return wait->end_ms != 0 && clock_ms() >= wait->end_ms;
+}
+
+static bool wait_is_long(const struct wait *wait)
+{
+	return clock_ms() - wait->began_ms >= VX_LEAVE_ASKED_MS;
+}
+
+static void wait_show(struct wait *wait, const char *awaited)
 {
 	if (wait->reasons[0] != '\0' && strcmp(wait->reasons, wait->shown) != 0) {
-		printf("waits until it can take its exported disks away:%s\n", wait->reasons);
+		printf("waits until %s:%s\n", awaited, wait->reasons);
 		fflush(stdout);
 		memcpy(wait->shown, wait->reasons, sizeof(wait->shown));
 	}
@@ -97,8 +139,7 @@ static const char *own_name(const Vx__View *view)
 	return "";
 }
 
-static struct leave_advice pacemaker_consult(struct wait *wait, const Vx__View *view,
-					     struct question *out_question)
+static void pacemaker_look(struct wait *wait, const Vx__View *view)
 {
 	if (wait->looked_ms == 0 || clock_ms() - wait->looked_ms >= VX_LEAVE_LOOK_MS) {
 		struct transition transition;
@@ -107,6 +148,12 @@ static struct leave_advice pacemaker_consult(struct wait *wait, const Vx__View *
 		wait->looked_ms = clock_ms();
 		leave_watch_update(&wait->watch, is_known ? &transition : NULL, wait->looked_ms);
 	}
+}
+
+static struct leave_advice pacemaker_consult(struct wait *wait, const Vx__View *view,
+					     struct question *out_question)
+{
+	pacemaker_look(wait, view);
 
 	const struct leave_advice advice = leave_watch_advise(&wait->watch, view);
 
@@ -122,67 +169,129 @@ static struct leave_advice pacemaker_consult(struct wait *wait, const Vx__View *
 	return advice;
 }
 
+/* The steps of a wait return one of these, or the exit code of an error that they have printed. */
+enum { STEP_MAY_LEAVE = 0, STEP_WAITS = -1 };
+
+static int hang_step(struct wait *wait, const Vx__AdmState *state, enum leave_hang hang)
+{
+	pacemaker_look(wait, state->view);
+	wait->answered_ms = clock_ms(); /* The master is not asked meanwhile. */
+	wait_show(wait, AWAITS_DISK);
+	if (wait_is_late(wait)) {
+		return adm_error(ADM_STOP_HANGS, wait->options->timeout_s);
+	}
+	if (wait->options->yields && wait_is_long(wait) &&
+	    leave_hang_gives_way(hang, &wait->watch, state->exports)) {
+		return adm_error(ADM_STOP_HANG_YIELDS);
+	}
+	return STEP_WAITS;
+}
+
 /* A cluster that gives no answer for long has other troubles, which a stop may be meant to end. */
+static int permit_step(struct wait *wait, const Vx__View *view)
+{
+	struct question question;
+	const struct leave_advice advice = pacemaker_consult(wait, view, &question);
+
+	if (view->n_member == 1 && advice.starting == NULL) {
+		return STEP_MAY_LEAVE;
+	}
+	if (permit_ask(&question, wait->reasons) == 0) {
+		wait->answered_ms = clock_ms();
+		if (wait->reasons[0] == '\0') {
+			return STEP_MAY_LEAVE;
+		}
+	} else if (clock_ms() - wait->answered_ms >= VX_LEAVE_UNANSWERED_MS) {
+		return STEP_MAY_LEAVE;
+	}
+
+	const bool is_late = wait_is_late(wait), is_long = wait_is_long(wait);
+
+	if (is_long || is_late) { /* Every leave waits for a moment. */
+		wait_show(wait, AWAITS_PERMIT);
+	}
+	if (is_late) {
+		return adm_error(ADM_STOP_NEEDED, wait->options->timeout_s);
+	}
+	if (wait->options->yields && advice.gives_way && is_long) {
+		return adm_error(ADM_STOP_YIELDS);
+	}
+	return STEP_WAITS;
+}
+
+/* The master is asked last, because its permit expires, and keeps other nodes from leaving. */
+static int leave_step(struct wait *wait)
+{
+	Vx__Ipc *answer = member_state();
+	int result = STEP_MAY_LEAVE;
+
+	if (answer == NULL) {
+		return result;
+	}
+
+	const enum leave_hang hang = hang_ask(wait->reasons);
+
+	if (hang != LEAVE_HANG_NONE) {
+		result = hang_step(wait, answer->adm_state, hang);
+	} else if (answer->adm_state->exports) {
+		result = permit_step(wait, answer->adm_state->view);
+	}
+	proto_free(answer);
+	return result;
+}
+
 int adm_leave_await_permit(const struct adm_options *options, uint64_t end_ms)
 {
-	struct wait wait = { .began_ms = clock_ms(), .answered_ms = clock_ms() };
+	struct wait wait = {
+		.options = options,
+		.began_ms = clock_ms(),
+		.end_ms = end_ms,
+		.answered_ms = clock_ms(),
+	};
+	int result = STEP_MAY_LEAVE;
 
-	for (Vx__Ipc *state = NULL; !options->force && (state = host_state()) != NULL;) {
-		const bool is_alone = state->adm_state->view->n_member == 1;
-		struct question question;
-		const struct leave_advice advice =
-			pacemaker_consult(&wait, state->adm_state->view, &question);
-
-		proto_free(state);
-		if (is_alone && advice.starting == NULL) {
-			break;
-		}
-		if (permit_ask(&question, wait.reasons) == 0) {
-			wait.answered_ms = clock_ms();
-			if (wait.reasons[0] == '\0') {
-				break;
-			}
-		} else if (clock_ms() - wait.answered_ms >= VX_LEAVE_UNANSWERED_MS) {
-			break;
-		}
-
-		const bool is_late = end_ms != 0 && clock_ms() >= end_ms;
-		const bool is_long = clock_ms() - wait.began_ms >= VX_LEAVE_ASKED_MS;
-
-		if (is_long || is_late) { /* Every leave waits for a moment. */
-			wait_show(&wait);
-		}
-		if (is_late) {
-			return adm_error(ADM_STOP_NEEDED, options->timeout_s);
-		}
-		if (options->yields && advice.gives_way && is_long) {
-			return adm_error(ADM_STOP_YIELDS);
-		}
+	while (!options->force && (result = leave_step(&wait)) == STEP_WAITS) {
 		poll(NULL, 0, VX_LEAVE_ASK_MS);
 	}
-	return 0;
+	return result;
+}
+
+/* Prints what a stop would wait for, and returns the reason in short; or else NULL. */
+static const char *obstacle_find(struct wait *wait)
+{
+	struct question question = { .word = { LEAVE_PROBE }, .count = 1 };
+	Vx__Ipc *answer = member_state();
+
+	if (answer == NULL) {
+		return NULL;
+	}
+
+	const bool exports = answer->adm_state->exports;
+
+	proto_free(answer);
+	if (hang_ask(wait->reasons) != LEAVE_HANG_NONE) {
+		wait_show(wait, AWAITS_DISK);
+		return "a disk has not answered its I/O";
+	}
+	if (!exports) {
+		return NULL;
+	}
+	if (permit_ask(&question, wait->reasons) != 0) {
+		return "the master does not answer";
+	}
+	wait_show(wait, AWAITS_PERMIT);
+	return wait->reasons[0] != '\0' ? "others need its disks" : NULL;
 }
 
 int adm_maystop(const struct adm_options *options, int count, char **word)
 {
 	const uint64_t end_ms = clock_ms() + (UINT64_C(1000) * options->timeout_s);
-	struct question question = { .word = { LEAVE_PROBE }, .count = 1 };
-	struct wait wait = { .began_ms = 0 };
+	struct wait wait = { .options = options };
 
 	(void)count, (void)word;
-	for (Vx__Ipc *state = NULL; (state = host_state()) != NULL;) {
-		proto_free(state);
-
-		const int error = permit_ask(&question, wait.reasons);
-
-		if (error == 0 && wait.reasons[0] == '\0') {
-			break;
-		}
-		wait_show(&wait);
+	for (const char *obstacle = NULL; (obstacle = obstacle_find(&wait)) != NULL;) {
 		if (clock_ms() >= end_ms) {
-			return adm_error(ADM_MAY_NOT_STOP, error == 0
-								   ? "others need its disks"
-								   : "the master does not answer");
+			return adm_error(ADM_MAY_NOT_STOP, obstacle);
 		}
 		poll(NULL, 0, VX_LEAVE_LOOK_MS);
 	}

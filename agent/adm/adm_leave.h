@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* R32: vxclustadm stopnode waits while other nodes need the disks that this one exports. */
+/*
+ * vxclustadm stopnode waits while a timed-out transfer of this node may still land (V54), and while
+ * other nodes need the disks that this one exports (R32).
+ */
 #ifndef VX_AGENT_ADM_ADM_LEAVE_H
 #define VX_AGENT_ADM_ADM_LEAVE_H
 

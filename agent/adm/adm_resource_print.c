@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "agent/adm/volume_access.h"
+#include "agent/adm/leave_policy.h"
 #include "base/model/backup_tags.h"
 #include "base/format/cow_size.h"
 #include "base/errors.h"
@@ -147,7 +148,10 @@ static void print_mapped(FILE *out, const struct resource_facts *facts)
 	PRINT_LINE(out, "mapped=%s", yes_no(mapped));
 }
 
-/* A hold does no I/O, so it does not count as an open. */
+/*
+ * A hold does no I/O, so it does not count as an open. Nor does a timed-out transfer on a shared
+ * volume, for which only the leave of the node waits (V54).
+ */
 static void print_opens(FILE *out, const struct resource_facts *facts)
 {
 	const char *separator = "";
@@ -157,7 +161,7 @@ static void print_opens(FILE *out, const struct resource_facts *facts)
 	for (size_t i = 0; facts->io != NULL && i < facts->io->n_open; i++) {
 		const Vx__OpenBy *open = facts->io->open[i];
 
-		if (open->yields ||
+		if (open->yields || leave_open_is_hang(facts->io, open) ||
 		    (facts->group != NULL && strcmp(open->group, facts->group) != 0)) {
 			continue;
 		}

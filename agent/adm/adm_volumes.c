@@ -14,8 +14,7 @@
 #include "base/paths.h"
 #include "base/timeouts.h"
 
-/* One question to vxiod; the answer with its report is the caller's. */
-static int volumes_ask(Vx__Ipc **out_answer)
+int adm_volumes_ask(Vx__Ipc **out_answer)
 {
 	Vx__IodQuery query = VX__IOD_QUERY__INIT;
 	Vx__Ipc request = VX__IPC__INIT;
@@ -81,7 +80,7 @@ static void volumes_choose(Vx__IodReport *report, bool only_shared, int count, c
 int adm_volumes(const struct adm_options *options, int count, char **word)
 {
 	Vx__Ipc *answer = NULL;
-	int rc = volumes_ask(&answer);
+	int rc = adm_volumes_ask(&answer);
 
 	if (rc == -VX_E_NODAEMON) {
 		return adm_error(ADM_NO_IOD);

@@ -7,6 +7,10 @@
 #define VX_AGENT_ADM_VOLUMES_H
 
 #include "agent/adm/adm.h"
+#include "vxha.pb-c.h"
+
+/* Asks vxiod for its volumes and opens. The caller frees the answer, which has a report. */
+int adm_volumes_ask(Vx__Ipc **out_answer);
 
 adm_verb_fn adm_volumes;
 

@@ -221,6 +221,14 @@ stop_aborts() {
 	[ ! -e "$FAKE/run.vxiod" ]
 }
 
+# V54: the stop has not given way, as in a shutdown of Pacemaker.
+stop_while_a_disk_hangs() {
+	started || return
+	echo '1 vxha vxclustadm ERROR V-80-2-2027 a disk has still not answered' >"$FAKE/fail.stopnode"
+	OCF_RESKEY_CRM_meta_on_fail=block run vxclust stop 1 "has still not answered" && not_called "vxclustadm abortnode" || return
+	run vxclust stop 0 && grep -q '^vxclustadm abortnode' "$FAKE/calls"
+}
+
 stop_meets_the_end_of_vxclustd() {
 	started || return
 	: >"$FAKE/ends.vxclustd"
@@ -319,6 +327,7 @@ check "states of the node" states
 check "daemons that the agent did not start" foreign_daemons
 check "without the programs: not running, not installed" not_installed
 check "a stop that takes too long aborts, and fails only if that fails" stop_aborts
+check "a stop that a disk holds up aborts, unless on-fail=block lets the node stay" stop_while_a_disk_hangs
 check "a stop succeeds if vxclustd ends by itself meanwhile" stop_meets_the_end_of_vxclustd
 check "stop keeps within its time-out" stop_time
 check "... also when the clock is set meanwhile" clock_is_set

@@ -243,10 +243,18 @@ static bool txn_check_is_unblocked(const struct group *group, const Vx__Vol *bef
 static bool txn_check_is_in_use(const struct group *group, const Vx__OpenBy *open)
 {
 	const Vx__Vol *vol = group->config != NULL ? config_vol(group->config, open->volume) : NULL;
+	const bool deactivates = group->pending.propose != NULL &&
+				 group->pending.propose->kind == VX__TXN_KIND__TXN_ACTIVATE;
 
-	if (strcmp(open->how, "hold") == 0 && group->pending.propose != NULL &&
-	    group->pending.propose->kind == VX__TXN_KIND__TXN_ACTIVATE) {
+	if (deactivates && strcmp(open->how, "hold") == 0) {
 		return false; /* The node's own deactivation ends its holds. */
+	}
+	/*
+	 * V54: the volume stays loaded, so the node still guards the detached plex. A write that may
+	 * land on a plex in use has not completed, so its application still has the volume open.
+	 */
+	if (deactivates && strcmp(open->how, "overdue") == 0) {
+		return false;
 	}
 	if (open->yields && group->pending.after == NULL && !LIFE_MUTANT(V204_YIELD)) {
 		return false; /* V204 */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* R35: what a leave that waits reads from Pacemaker, and what it concludes. */
+/* R35, V54: what a leave that waits reads from Pacemaker and vxiod, and what it concludes. */
 #include <check.h>
 
 #include "agent/adm/leave_policy.h"
@@ -111,6 +111,76 @@ START_TEST(a_stop_waits_for_the_other_stops_only_while_they_can_begin)
 }
 END_TEST
 
+/* Judges two entries of vxiod's list of opens. The group "data" is shared, and "own" is private. */
+static enum leave_hang hang_of(Vx__OpenBy first, Vx__OpenBy second)
+{
+	Vx__VolInfo own = { .group = "own", .is_private = true }, data = { .group = "data" };
+	Vx__VolInfo *vol[] = { &own, &data };
+	Vx__OpenBy *open[] = { &first, &second };
+	const Vx__IodReport report = { .n_vol = 2, .vol = vol, .n_open = 2, .open = open };
+
+	return leave_hang_of(&report);
+}
+
+START_TEST(only_a_timed_out_transfer_on_a_shared_volume_is_a_hang)
+{
+	const Vx__OpenBy hang = { .group = "data", .how = "overdue" };
+	const Vx__OpenBy user = { .group = "data", .how = "fuse" };
+	const Vx__OpenBy hold = { .group = "data", .how = "hold" };
+	const Vx__OpenBy backup = { .group = "data", .how = "nbd", .yields = true };
+	const Vx__OpenBy private_hang = { .group = "own", .how = "overdue" };
+	const Vx__OpenBy private_user = { .group = "own", .how = "block" };
+
+	ck_assert_int_eq(hang_of(user, hold), LEAVE_HANG_NONE);
+	ck_assert_int_eq(hang_of(private_hang, user), LEAVE_HANG_NONE);
+	ck_assert_int_eq(hang_of(hang, hang), LEAVE_HANG_UNUSED);
+	ck_assert_int_eq(hang_of(hang, hold), LEAVE_HANG_UNUSED);
+	ck_assert_int_eq(hang_of(hang, backup), LEAVE_HANG_UNUSED);
+	ck_assert_int_eq(hang_of(hang, private_user), LEAVE_HANG_UNUSED);
+	ck_assert_int_eq(hang_of(hang, user), LEAVE_HANG_IN_USE);
+	ck_assert_int_eq(hang_of(user, hang), LEAVE_HANG_IN_USE);
+}
+END_TEST
+
+START_TEST(a_hang_gives_way_although_pacemaker_has_no_work)
+{
+	struct leave_watch watch = { .holds_up = false };
+
+	(void)advice_after(&watch, parsed(STATUS(""), GRAPH(OWN_STOP)), 1);
+	ck_assert(leave_hang_gives_way(LEAVE_HANG_UNUSED, &watch, false));
+	ck_assert(!leave_hang_gives_way(LEAVE_HANG_NONE, &watch, false));
+	leave_watch_update(&watch, NULL, 60000); /* Pacemaker may be shutting down. */
+	ck_assert(!leave_hang_gives_way(LEAVE_HANG_UNUSED, &watch, false));
+}
+END_TEST
+
+START_TEST(a_hang_in_a_shutdown_gives_way_only_to_urgent_work)
+{
+	static const char status[] = STATUS(ATTRIBUTE("b", "shutdown", "1798978694"));
+	static const char *const graph[] = {
+		GRAPH(OWN_STOP),
+		GRAPH(OWN_STOP ACTION("c", "d", "Dummy", "start")),
+		GRAPH(OWN_STOP FENCING),
+	};
+	struct leave_watch watch = { .holds_up = false };
+
+	(void)advice_after(&watch, parsed(status, graph[_i]), 60000);
+	ck_assert_int_eq(leave_hang_gives_way(LEAVE_HANG_UNUSED, &watch, false), _i == 2);
+}
+END_TEST
+
+START_TEST(a_hang_beside_an_application_gives_way_only_as_a_host_does)
+{
+	struct leave_watch watch = { .holds_up = false };
+
+	(void)advice_after(&watch, parsed(STATUS(""), GRAPH(OWN_STOP)), 60000);
+	ck_assert(!leave_hang_gives_way(LEAVE_HANG_IN_USE, &watch, true));
+	(void)advice_after(&watch, parsed(STATUS(""), GRAPH(OWN_STOP FENCING)), 60000);
+	ck_assert(leave_hang_gives_way(LEAVE_HANG_IN_USE, &watch, true));
+	ck_assert(!leave_hang_gives_way(LEAVE_HANG_IN_USE, &watch, false));
+}
+END_TEST
+
 START_TEST(output_that_is_no_xml_is_no_answer)
 {
 	struct transition transition;
@@ -131,6 +201,10 @@ int main(void)
 	tcase_add_loop_test(test, a_shutdown_gives_way_only_to_urgent_work, 0, 4);
 	tcase_add_test(test, a_stop_waits_for_a_node_that_is_starting);
 	tcase_add_test(test, a_stop_waits_for_the_other_stops_only_while_they_can_begin);
+	tcase_add_test(test, only_a_timed_out_transfer_on_a_shared_volume_is_a_hang);
+	tcase_add_test(test, a_hang_gives_way_although_pacemaker_has_no_work);
+	tcase_add_loop_test(test, a_hang_in_a_shutdown_gives_way_only_to_urgent_work, 0, 3);
+	tcase_add_test(test, a_hang_beside_an_application_gives_way_only_as_a_host_does);
 	tcase_add_test(test, output_that_is_no_xml_is_no_answer);
 	suite_add_tcase(suite, test);
 	return suite_run(suite);

@@ -184,6 +184,8 @@ START_TEST(a_hold_is_no_open_and_a_command_stays_on_its_line)
 	open.command = TEXT("a\nb");
 	open.pid = 7;
 	expect("opens=data/vol1: a b (pid 7)|held=no");
+	open.how = TEXT("overdue"); /* V54: only the leave waits for it. */
+	expect("opens=|held=no");
 }
 END_TEST
 
