@@ -27,6 +27,7 @@
 #endif
 #define VX_PROTOCOL_FINE_MARKS 26 /* V179 */
 #define VX_PROTOCOL_HANDOVER 26	  /* V183 */
+#define VX_PROTOCOL_FENCING_IO 27 /* R38 */
 #define VX_PROTOCOL_DATA_LINKS 27 /* TLS (V199), and the choice of a side (T35) */
 
 /* other versions that vxdctl support shows */

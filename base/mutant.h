@@ -111,6 +111,11 @@
 	X(R16_GATE, MODEL, "vxiod shuts the gate when vxclustd is lost", NULL) \
 	X(R17_SILENT, MODEL, "after stop a client is silent until the next view", \
 	  "the second line: what it was doing is void with the view") \
+	X(R38_CLAIM, CORE, "a round in which I/O runs reserves no epoch", NULL) \
+	X(R38_RSTART, CORE, "an ordinary round stops all I/O", NULL) \
+	X(R38_QUORUM, CORE, "a node without quorum stops all I/O", NULL) \
+	X(R38_RING, CORE, "shared volumes stop while a lost member is in totem's ring", NULL) \
+	X(R38_PROTOCOL, CORE, "I/O goes on only in a view of protocol 27", NULL) \
 	X(R19_PRESENT, CORE, "who is made master is in the view", \
 	  "a membership event ends the round: who was in the view has said HELLO") \
 	X(R19_LEAVING, CORE, "who is made master does not want to leave", \
@@ -420,6 +425,17 @@
 	X(D20_WITHDRAW, "a write to a copy that has not been sent holds up no view") \
 	X(D60_TEST, "a disk that keeps its data under a hole gets none") \
 	X(V178_WAIT, "a reconfiguration leaves out a log that hangs") \
+	X(R38_RESERVATIONS, "all I/O stops if a fencing may leave the node running") \
+	X(R39_SURVEY, "a node stops its I/O when it finds that others have gone on without it") \
+	X(V206_SHARED, "with the default setting, a volume that other nodes can write stops") \
+	X(V206_LOCAL, "a volume on exported disks stops during a fencing") \
+	X(V206_SUSPENDED, "a suspended volume stays so until the next view") \
+	X(V206_WINDOW, "a resync's window stays set during a fencing") \
+	X(V206_SOURCE, "during a fencing, a shared volume is read from its source") \
+	X(V207_EXPIRE, "no wait of a request expires during a fencing") \
+	X(V208_SESSION, "a snapshot's coordinator goes on during a fencing") \
+	X(V208_REPORT, "no snapshot is given up for what happens during a fencing") \
+	X(V62_SNAPSHOT, "a snapshot waits for space in a full pool as a mirror does") \
 	X(T6_SLOW, "a new log on slow disks gets more time, and no view is requested") \
 	X(T6_ONCE, "a log that was too slow even then is not tried again") \
 	X(D58_SLOW, "a disk that answers slowly stays accessible") \

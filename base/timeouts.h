@@ -21,10 +21,10 @@
  * A node dies at 0:
  *
  *      0 s   the node is gone; a write that needs a transaction waits (VX_PARK_MS + S)
- *      S     Corosync reports the loss; views close, gates shut at once
+ *      S     Corosync reports the loss; views close, and I/O stops but for the volumes of V206
  *      S     Pacemaker starts to fence; survivors send RSTART and HELLO (milliseconds)
  *     +x s   fencing (stonith-timeout, 60 s by default in Pacemaker)
- *     +0.1 s Pacemaker's fencer tells of it: copies are read and claimed, NEWVIEW
+ *     +0.1 s Pacemaker's fencer tells of it: all I/O stops, copies are read and claimed, NEWVIEW
  *     +0.1 s steps 3 to 6, I/O resumes
  *
  * A vxclustd hangs at 0 while its Corosync runs. Its vxiod kills it after VX_SAFETY_MS + S (R29),
@@ -49,9 +49,7 @@
  * What must hold:
  *   - no survivor takes over before the proof of fencing: no time-out replaces a proof;
  *   - a step's time-out counts from its last progress, and ends the node that is slow, no other;
- *   - VX_MUTE_MS > 3 x VX_BUSY_MS: one late word is no silence;
- *   - VX_STEP_PROGRESS_MS < VX_CONFIGD_HANG_MS < VX_STEP_STALL_MS / 2: a hung vxconfigd is replaced
- *     before its node has to abort;
+ *   - the order that the end of this file asserts;
  *   - the agent's start time-out (200 s) > VX_JOIN_MS.
  */
 #ifndef VX_BASE_TIMEOUTS_H
@@ -78,6 +76,7 @@
 #define VX_CHECK_MS 30000	  /* vxdctl check: > 2 x VX_DISK_ANSWER_MS + VX_IO_REPORT_MS */
 #define VX_CHECK_CONF_MS 5000	  /* ... then vxha.conf and the names of its disks */
 #define VX_FENCE_LOOK_MS 1000	  /* between two looks whether a fencing is under way */
+#define VX_FENCE_SURVEY_MS 2000	  /* R39: between two surveys while I/O goes on during a fencing */
 #define VX_FENCE_STUCK_MS 90000	  /* a fencing under way for so long: its originator is gone */
 #define VX_FENCE_APART_MS 2000	  /* the other nodes tell a fencer that was apart what is under way; again after a stall */
 #define VX_FENCE_ASK_MS 8000	  /* nothing pending or done by then: Pacemaker is held up, the fencer is told */
@@ -185,6 +184,7 @@
 #define VX_COPY_SLOW_MS 50000	 /* ... and of a change on disks that answer slowly (D58); below VX_PARK_MS */
 #define VX_SILENCE_POLL_MS 250	 /* a scan or a write of the copies looks at the clocks of its disks */
 #define VX_PARK_MS 60000	 /* a write waits for its plex's detach: > VX_VOTE_MS + VX_ACK_MS; + S */
+#define VX_POOL_WAIT_MS 60000	 /* V62: a mirror or a snapshot waits for space in a full pool */
 #define VX_LOCAL_MS 5000	 /* writes fail here since one plex did, and on no other node; then one tries again */
 #define VX_OUTAGE_LOOK_MS 1000	 /* between two questions to all nodes: are the disks away? */
 #define VX_OUTAGE_KNOWN_MS 3000	 /* after a yes nothing is tried: > VX_OUTAGE_LOOK_MS + VX_DRL_TICK_MS */
@@ -252,5 +252,32 @@
 #define VX_BLOCK_LOOK_MS 1000	  /* a leave waits: who uses the block devices? */
 #define VX_KILLED_MS 250	  /* is who waits at a shut gate being killed? */
 #define VX_NBD_NEGOTIATE_MS 10000 /* an NBD client chooses its export */
+
+#define VX_ORDER(shorter, longer, why) _Static_assert((shorter) < (longer), why)
+
+VX_ORDER(3 * VX_BUSY_MS, VX_MUTE_MS, "one late message is no silence");
+VX_ORDER(VX_STEP_PROGRESS_MS, VX_CONFIGD_HANG_MS, "a vxconfigd that works does not count as hung");
+VX_ORDER(2 * VX_CONFIGD_HANG_MS, VX_STEP_STALL_MS, "a hung vxconfigd is replaced before its node aborts");
+VX_ORDER(VX_PROGRESS_MS, VX_STEP_STALL_MS, "vxiod reports progress before its step counts as stalled");
+VX_ORDER(VX_FENCE_APART_MS, VX_FENCE_CALL_MS, "a fencer that asks its peers does not count as hung");
+VX_ORDER(VX_SUSPEND_MS, VX_VOTE_MS, "a node says why it cannot suspend before the master gives up");
+VX_ORDER(VX_FREEZE_MS, VX_VOTE_MS, "a node says why it cannot freeze before the master gives up");
+VX_ORDER(VX_COVERAGE_MS, VX_VOTE_MS, "the coverage is known before the vote is due");
+VX_ORDER(VX_DISK_ANSWER_MS, VX_COVERAGE_MS, "one silent disk does not fail the coverage");
+VX_ORDER(VX_COPY_ANSWER_MS, VX_ACK_MS, "a silent copy does not make an acknowledgement overdue");
+VX_ORDER(VX_LOOKOUT_MS + VX_DISK_ANSWER_MS, VX_DISK_SLOW_SHOWN_MS, "a slow disk is shown from scan to scan");
+VX_ORDER(VX_VOTE_MS + VX_ACK_MS, VX_PARK_MS, "a held write outlasts the transaction that detaches its plex");
+VX_ORDER(VX_COPY_SLOW_MS, VX_PARK_MS, "a held write outlasts a change on slow disks");
+VX_ORDER(VX_VOTE_MS + VX_SLOW_LOG_MS, VX_PARK_MS, "a held write outlasts a new log on slow disks");
+VX_ORDER(VX_OUTAGE_LOOK_MS + VX_DRL_TICK_MS, VX_OUTAGE_KNOWN_MS, "no request is tried between two confirmations");
+VX_ORDER(VX_OUTAGE_LOOK_MS, VX_OUTAGE_DOUBT_MS, "a failed request outlasts the question about an outage");
+VX_ORDER(VX_LOOKOUT_MS + VX_LOCAL_MS, VX_OUTAGE_AFTER_MS, "a queued request outlasts the search for the last disks");
+VX_ORDER(VX_LOCAL_MS, VX_COW_READ_WAIT_MS, "a read outlasts the time in which no table can be written");
+VX_ORDER(VX_COW_GROW_MS + VX_POOL_WAIT_MS, 4 * VX_PARK_MS, "a snapshot is given up before a write to its origin");
+VX_ORDER(2 * VX_DISK_PROBE_MS, VX_DISK_PROBE_VALID_MS, "one late probe leaves the last answer valid");
+VX_ORDER(VX_LEASE_VALID_MS + VX_HOLE_MS, VX_LEASE_WAIT_MS, "a new owner outlasts the old one's last write");
+VX_ORDER(VX_HEARTBEAT_GAP_MS, VX_DRL_AGE_TICKS * VX_DRL_TICK_MS, "a mark outlasts the pause between two heartbeats");
+VX_ORDER(4 * VX_HEARTBEAT_MS, VX_FSS_HOLD_MS, "a write stays in the log until a heartbeat follows it");
+VX_ORDER(VX_PATH_SILENT_MS, VX_LINK_SILENT_MS, "another link is tried before a host counts as unreachable");
 
 #endif

@@ -39,7 +39,20 @@ void view_stop_begin(struct view_core *core, struct view_effects *fx)
 	}
 	core->stop = STOP_WAITING;
 	core->stop_token = view_token(core);
-	view_fx(fx, FX_STOP)->token = core->stop_token;
+
+	struct view_effect *effect = view_fx(fx, FX_STOP);
+
+	effect->token = core->stop_token;
+	effect->u.io = core->io;
+}
+
+void view_limit_io(struct view_core *core, enum view_io io, struct view_effects *fx)
+{
+	if (io < core->io && core->state != VS_ABORTING) {
+		core->io = io;
+		core->stop = STOP_NOT;
+		view_stop_begin(core, fx);
+	}
 }
 
 /* R30: the node that has left may have sent more to this node's disks since the last stop. */
@@ -84,12 +97,36 @@ static void view_member_left(struct view_core *core, const struct view_member *m
 	view_leaver_add(core->left, &core->left_count, VX_COUNT_OF(core->left), &leaver);
 }
 
+/*
+ * R38: what may go on beside the members that have left; VIEW_IO_NONE if none needs a fencing. A node
+ * in totem's ring may still release its locks, although its failed writes can land (R16).
+ */
+static enum view_io view_io_allowed(const struct view_core *core)
+{
+	enum view_io io = VIEW_IO_NONE;
+
+	for (size_t i = 0; i < core->left_count; i++) {
+		if (core->left[i].how != VIEW_LOST) {
+			continue;
+		}
+		if (core->have_ring && view_in_totem(core, core->left[i].nodeid) && !MUTANT(R38_RING)) {
+			return VIEW_IO_EXCLUSIVE;
+		}
+		io = VIEW_IO_ALL;
+	}
+	return io;
+}
+
 /* R1 */
 static void view_lost(struct view_core *core, struct view_effects *fx)
 {
 	if (core->state == VS_ABORTING || MUTANT(R1_CLOSE)) {
 		return;
 	}
+	if (core->settled && (core->view.protocol >= VX_PROTOCOL_FENCING_IO || MUTANT(R38_PROTOCOL))) {
+		core->io = view_io_allowed(core);
+	}
+	view_limit_io(core, view_io_allowed(core), fx);
 	if (core->open) {
 		view_fx_mark(fx, "view %llx closed: a member left",
 			     (unsigned long long)core->view.epoch);
@@ -159,6 +196,7 @@ static void view_on_ring(struct view_core *core, const struct view_event *event,
 			view_lost(core, fx);
 		}
 	}
+	view_limit_io(core, view_io_allowed(core), fx);
 	view_ask_send(core, fx);
 	view_coord_consider(core, fx);
 }
@@ -173,6 +211,7 @@ void view_freeze(struct view_core *core, struct view_effects *fx)
 	}
 	if (core->have_view) {
 		view_fx_mark(fx, "quorum lost: I/O is frozen");
+		view_limit_io(core, MUTANT(R38_QUORUM) ? core->io : VIEW_IO_NONE, fx);
 		view_close(core, fx);
 	}
 }
@@ -218,6 +257,7 @@ static void view_hello_send(struct view_core *core, struct view_effects *fx)
 	packet->member = core->have_view;
 	packet->let_go = core->let_go;
 	packet->ran = core->ran;
+	packet->io_runs = core->io != VIEW_IO_NONE;
 	packet->watched = view_proof_watches_self(core);
 	packet->protocol = core->have_view ? core->view.protocol : 0;
 	packet->self = core->self;
@@ -279,6 +319,9 @@ static void view_on_rstart(struct view_core *core, const struct view_packet *pac
 	core->follow_epoch = packet->epoch;
 	core->hello_sent = false;
 	view_watch_begin(core, fx);
+	if (!packet->awaits_fencing && !MUTANT(R38_RSTART)) {
+		view_limit_io(core, VIEW_IO_NONE, fx);
+	}
 	view_close(core, fx);
 	view_hello_send(core, fx);
 }
@@ -295,6 +338,7 @@ static void view_on_stopped(struct view_core *core, const struct view_event *eve
 		return;
 	}
 	core->stop = STOP_DONE;
+	core->io = event->io_runs ? core->io : VIEW_IO_NONE;
 	view_leave_try(core, fx);
 	view_hello_send(core, fx);
 }
@@ -349,6 +393,8 @@ static void view_on_packet(struct view_core *core, const struct view_packet *pac
 			core->upgrade_wanted = core->upgrade_wanted || packet->upgrade;
 			core->reconf_wanted = true;
 			view_coord_consider(core, fx);
+		} else if (packet->epoch == core->view.epoch) { /* R16: the sender's vxiod may have died. */
+			view_limit_io(core, VIEW_IO_EXCLUSIVE, fx);
 		}
 		return;
 	}
@@ -500,7 +546,8 @@ void view_step(struct view_core *core, const struct view_event *event, struct vi
 		break;
 	case VE_RECONF:
 		/* who leaves too: what it waits for may need a new view (T7) */
-		if (core->open && (core->state == VS_MEMBER || core->state == VS_LEAVING)) {
+		if ((core->open || (event->error != 0 && core->have_view)) &&
+		    (core->state == VS_MEMBER || core->state == VS_LEAVING)) {
 			struct view_packet *packet = view_fx_send(core, fx, VP_RECONF);
 
 			packet->upgrade = event->upgrade;
@@ -555,6 +602,11 @@ bool view_is_stored(const struct view_core *core)
 bool view_is_settled(const struct view_core *core)
 {
 	return core->settled;
+}
+
+bool view_io_runs(const struct view_core *core)
+{
+	return core->io != VIEW_IO_NONE;
 }
 
 bool view_has_run(const struct view_core *core)

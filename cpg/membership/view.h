@@ -35,6 +35,9 @@ struct view_member {
 
 enum view_how { VIEW_LOST, VIEW_CLEAN, VIEW_ABORTED }; /* as LeaveHow in the schema */
 
+/* R38: the volumes that may go on while a lost member is fenced. As IoScope in the schema. */
+enum view_io { VIEW_IO_NONE, VIEW_IO_EXCLUSIVE, VIEW_IO_ALL };
+
 struct view_leaver {
 	uint32_t nodeid, nid;
 	uint64_t incarnation, fenced_at;
@@ -83,9 +86,10 @@ struct view_packet {
 	uint64_t epoch; /* of the sender's view; 0 = fresh */
 	struct view_ring ring;
 	uint32_t round;
+	bool awaits_fencing; /* RSTART (R38) */
 	/* HELLO */
 	uint32_t coordinator;
-	bool member, let_go, ran, watched;
+	bool member, let_go, ran, watched, io_runs;
 	uint32_t protocol;
 	struct view_member self;
 	uint64_t last_epoch;
@@ -156,7 +160,7 @@ enum view_timer {
 struct view_event {
 	enum view_event_type type;
 	uint64_t token;
-	int error; /* also ABORT: not 0 if vxiod, the cause, is not waited for again (R13) */
+	int error; /* also ABORT: not 0 if vxiod, the cause, is not waited for again (R13); RECONF: if it has died */
 	const char *reason; /* ABORT, RECONF, PRESTOPPED: why; NULL allowed */
 	/* JOIN */
 	uint64_t incarnation;
@@ -172,6 +176,7 @@ struct view_event {
 	uint32_t master;    /* SETMASTER: node id */
 	bool unclean;	    /* LEFT: marks stay, recovery is needed (R12) */
 	bool equal;	    /* LEFT: as in view_leaver */
+	bool io_runs;	    /* STOPPED: vxiod has left some volumes running (R38) */
 	bool upgrade;	    /* RECONF: to the highest protocol of all members */
 	/* RING, QUORUM */
 	struct view_ring ring;
@@ -235,6 +240,7 @@ struct view_effect {
 			uint32_t nodeid;
 			bool again; /* asked before: the fencer itself is told */
 		} ask;		    /* ASK_FENCE */
+		enum view_io io;   /* STOP: what may go on */
 		bool equal;	   /* CLOSE: all who left said so */
 		bool apart;	   /* LOOK: the fencer was apart from the others: it asks them first */
 		uint32_t nodeid;   /* ADMIT: who wants to join */
@@ -279,6 +285,7 @@ const struct view *view_current(const struct view_core *core); /* NULL while fre
 bool view_is_open(const struct view_core *core);	       /* port traffic counts (R2) */
 bool view_is_stored(const struct view_core *core);  /* its epoch is: clients may know it (R7) */
 bool view_is_settled(const struct view_core *core); /* the last step was reached: I/O runs */
+bool view_io_runs(const struct view_core *core);    /* R38: it has closed, and some volumes go on */
 bool view_has_run(const struct view_core *core);    /* it was settled once since it joined */
 /* STORE: to be on disk before the answer, and given back at the next JOIN. */
 void view_remembers(const struct view_core *core, struct view_memory *out_memory);

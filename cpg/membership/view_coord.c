@@ -94,11 +94,23 @@ static void view_coord_set(struct view_core *core, enum view_coord coord)
 	core->coord_token = view_token(core); /* answers to what was asked before are void */
 }
 
+/* R38: returns true if a HELLO of this round proves no stop. */
+static bool view_coord_io_runs(const struct view_core *core)
+{
+	for (size_t i = 0; i < core->node_count; i++) {
+		if (core->hello[i].here && core->hello[i].io_runs) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* R4: a round ends early. Its claim may be on its way to the copies, so the next HELLO needs another stop. */
 static void view_coord_break_off(struct view_core *core)
 {
 	bool may_write = core->coord == VC_SURVEY || core->coord == VC_RESURVEY || core->coord == VC_CLAIM ||
-			 core->coord == VC_VERIFY || core->coord == VC_SENT;
+			 core->coord == VC_VERIFY || core->coord == VC_SENT ||
+			 (core->coord == VC_FENCE && view_coord_io_runs(core));
 
 	if (may_write && !MUTANT(R4_CLAIM)) {
 		core->stop = STOP_NOT;
@@ -136,12 +148,42 @@ void view_coord_followed(struct view_core *core, uint32_t round)
 	}
 }
 
-static void view_coord_rstart(struct view_core *core, struct view_effects *fx)
+static void view_coord_rstart_as(struct view_core *core, bool awaits_fencing, struct view_effects *fx)
 {
 	core->round++;
 	view_coord_collect(core);
-	view_fx_send(core, fx, VP_RSTART)->round = core->round;
+
+	struct view_packet *packet = view_fx_send(core, fx, VP_RSTART);
+
+	packet->round = core->round;
+	packet->awaits_fencing = awaits_fencing;
 	view_watch_begin(core, fx);
+}
+
+static void view_coord_rstart(struct view_core *core, struct view_effects *fx)
+{
+	view_coord_rstart_as(core, false, fx);
+}
+
+/* R38: ends a round in which I/O has gone on, and begins an ordinary one. */
+static void view_coord_stop_all(struct view_core *core, struct view_effects *fx)
+{
+	view_coord_break_off(core);
+	view_fx_timer_cancel(fx, VT_POLL);
+	view_fx_timer_cancel(fx, VT_ASK);
+	view_coord_rstart(core, fx);
+}
+
+static bool view_coord_expects_fencing(const struct view_core *core)
+{
+	for (size_t i = 0; i < core->left_count; i++) {
+		const struct view_leaver *leaver = &core->left[i];
+
+		if (leaver->how == VIEW_LOST && !view_proof_fenced(core, leaver->nodeid, leaver->incarnation)) {
+			return true;
+		}
+	}
+	return false;
 }
 
 void view_coord_begin(struct view_core *core, struct view_effects *fx)
@@ -161,7 +203,7 @@ void view_coord_begin(struct view_core *core, struct view_effects *fx)
 		effect->u.master = core->switching.nodeid;
 		return;
 	}
-	view_coord_rstart(core, fx);
+	view_coord_rstart_as(core, view_coord_expects_fencing(core), fx);
 }
 
 void view_coord_prestopped(struct view_core *core, const struct view_event *event,
@@ -246,6 +288,7 @@ void view_coord_hello(struct view_core *core, const struct view_packet *packet,
 		.member = packet->member,
 		.let_go = packet->let_go,
 		.ran = packet->ran,
+		.io_runs = packet->io_runs,
 		.protocol = packet->protocol,
 		.epoch = packet->epoch,
 		.self = packet->self,
@@ -377,7 +420,10 @@ void view_coord_judge(struct view_core *core, struct view_effects *fx)
 			view_fx_mark(fx, "waiting for the fencing of node %u", leaver->nodeid);
 		}
 	}
-	if (waiting == 0 && (core->coord == VC_SURVEY || MUTANT(R5_AGAIN))) {
+	if (waiting == 0 && view_coord_io_runs(core) && !MUTANT(R38_CLAIM)) {
+		view_fx_mark(fx, "%sall I/O stops for the new view", core->coord == VC_FENCE ? "fencing is proven: " : "");
+		view_coord_stop_all(core, fx);
+	} else if (waiting == 0 && (core->coord == VC_SURVEY || MUTANT(R5_AGAIN))) {
 		view_coord_claim(core, fx);
 	} else if (waiting == 0) {
 		view_fx_mark(fx, "fencing is proven");
@@ -387,6 +433,9 @@ void view_coord_judge(struct view_core *core, struct view_effects *fx)
 	} else if (core->coord == VC_SURVEY) {
 		core->coord = VC_FENCE;
 		view_fx_timer(fx, VT_ASK, view_coord_is_cold(core) ? VX_FENCE_ASK_COLD_MS : ask_ms);
+		if (view_coord_io_runs(core)) {
+			view_fx_timer(fx, VT_POLL, VX_FENCE_SURVEY_MS);
+		}
 	}
 }
 
@@ -404,8 +453,18 @@ static void view_coord_newview(struct view_core *core, struct view_effects *fx)
 void view_coord_surveyed(struct view_core *core, const struct view_event *event,
 			 struct view_effects *fx)
 {
-	if (event->token != core->coord_token ||
-	    (core->coord != VC_SURVEY && core->coord != VC_RESURVEY && core->coord != VC_VERIFY)) {
+	if (event->token != core->coord_token || (core->coord != VC_SURVEY && core->coord != VC_FENCE &&
+						  core->coord != VC_RESURVEY && core->coord != VC_VERIFY)) {
+		return;
+	}
+	/* R39: only a false confirmation of a fencing lets others go on without these members. */
+	if (view_coord_io_runs(core) && event->max_epoch > core->view.epoch) {
+		view_fx_mark(fx, "another node has reserved a later epoch: all I/O stops");
+		view_coord_stop_all(core, fx);
+		return;
+	}
+	if (core->coord == VC_FENCE) {
+		view_fx_timer(fx, VT_POLL, VX_FENCE_SURVEY_MS);
 		return;
 	}
 	if (event->error != 0) {
@@ -496,10 +555,14 @@ void view_coord_poll(struct view_core *core, struct view_effects *fx)
 	case VC_VERIFY:
 		view_coord_survey(core, fx, core->coord);
 		return;
+	case VC_FENCE:
+		if (view_coord_io_runs(core) && !LIFE_MUTANT(R39_SURVEY)) {
+			view_fx(fx, FX_SURVEY)->token = core->coord_token;
+		}
+		return;
 	case VC_IDLE:
 	case VC_PRESTOP:
 	case VC_HELLO:
-	case VC_FENCE:
 	case VC_CLAIM:
 	case VC_SENT:
 	case VC_COUNT:

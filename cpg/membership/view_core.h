@@ -16,6 +16,7 @@
  *             (open view)          |   (nobody to fence)        ^ |
  *                                  +----------------------------+ +-> SURVEY (a higher claim)
  *   RESURVEY -> HELLO: another view appeared
+ *   SURVEY, FENCE -> HELLO: I/O has gone on, and must stop before the claim (R38)
  *   VERIFY: only where two nodes have quorum each (R20); -> HELLO: the other one claims too
  *   any -> IDLE: membership event, another coordinator followed, abort
  */
@@ -30,7 +31,7 @@ enum view_stop { STOP_NOT, STOP_WAITING, STOP_DONE };
 
 /* What one member of the ring said in its HELLO. */
 struct view_hello {
-	bool here, member, let_go, ran;
+	bool here, member, let_go, ran, io_runs;
 	uint32_t protocol;
 	uint64_t epoch;
 	struct view_member self;
@@ -110,6 +111,7 @@ struct view_core {
 	uint64_t follow_epoch;
 	enum view_stop stop;
 	uint64_t stop_token;
+	enum view_io io; /* R38: what the stops since the last settled view may have left running */
 	bool hello_sent; /* in this round */
 	bool hello_said; /* since it joins */
 
@@ -219,6 +221,8 @@ bool view_quorum_lost(const struct view_core *core);
 void view_freeze(struct view_core *core, struct view_effects *fx);
 /* Gate shut and nothing in flight, asked once until the next view resumes (R4). */
 void view_stop_begin(struct view_core *core, struct view_effects *fx);
+/* R38: stops again if more than that may be running. */
+void view_limit_io(struct view_core *core, enum view_io io, struct view_effects *fx);
 bool view_is_master(const struct view_core *core);
 
 /* view_switch.c */

@@ -212,6 +212,7 @@ void view_leave_try(struct view_core *core, struct view_effects *fx)
 		}
 	}
 	/* as before HELLO (R4): what the master of the last view wrote may still land */
+	view_limit_io(core, VIEW_IO_NONE, fx);
 	if (!MUTANT(R12_STOP)) {
 		view_stop_begin(core, fx);
 	}

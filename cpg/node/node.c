@@ -7,10 +7,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/errors.h"
 #include "base/fault.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/text.h"
 
@@ -293,7 +295,6 @@ const struct node_ask node_ask_abort = {
 static void fx_ask(struct node *node, const struct view_effect *effect)
 {
 	static const struct node_ask ask[] = {
-		[FX_STOP] = { VX__STEP__STEP_STOP, VE_STOPPED, true, true, "", 0, false },
 		[FX_PRESTOP] = { VX__STEP__STEP_STOP, VE_PRESTOPPED, false, true, "prestop", 0, false },
 		[FX_SURVEY] = { VX__STEP__STEP_SURVEY, VE_SURVEYED, false, true, "", 0, false },
 		[FX_CLAIM] = { VX__STEP__STEP_CLAIM, VE_CLAIMED, false, true, "", 0, false },
@@ -308,6 +309,18 @@ static void fx_ask(struct node *node, const struct view_effect *effect)
 	asked.equal = effect->type == FX_CLOSE && effect->u.equal;
 	node_work_start(node, &asked, effect->token,
 			effect->type == FX_CLAIM ? effect->u.view : NULL);
+}
+
+/* R38: a node that runs on after its fencing could read a detached plex, or write when it is unfenced. */
+static enum view_io node_io_allowed(const struct node *node)
+{
+	const char *setting = conf_get(node->conf, CONF_io_while_fencing);
+
+	if (strcmp(setting, "none") == 0 || strcmp(conf_get(node->conf, CONF_fencing), "unsafe-none") == 0 ||
+	    (fence_uses_reservations(node->fence) && !LIFE_MUTANT(R38_RESERVATIONS))) {
+		return VIEW_IO_NONE;
+	}
+	return strcmp(setting, "all") == 0 ? VIEW_IO_ALL : VIEW_IO_EXCLUSIVE;
 }
 
 /* R22: what the joiner sees came with its ASK. */
@@ -344,7 +357,7 @@ static void node_effect(struct node *node, struct view_effect *effect)
 		return;
 	case FX_STOP:
 		timeline_begin(&node->timeline, "membership change", clock_us(), clock_wall_ms());
-		fx_ask(node, effect);
+		node_work_stop(node, effect->token, MIN(effect->u.io, node_io_allowed(node)));
 		return;
 	case FX_LEAVE_LOCAL:
 		log_notice("node=%s leaves: waiting until no shared volume is open",

@@ -97,6 +97,7 @@ static void adm_describe(struct node *node, char out[VX_REASON_MAX])
 {
 	uint32_t unfenced[VX_NODES_MAX], coordinator = view_follows(node->core);
 	size_t count = view_unfenced(node->core, unfenced), length;
+	const char *waits = view_io_runs(node->core) ? ": some volumes go on, and the rest waits for" : ": I/O stands still and waits for";
 	bool uncovered = false;
 
 	view_describe(node->core, out);
@@ -111,7 +112,7 @@ static void adm_describe(struct node *node, char out[VX_REASON_MAX])
 		length = strlen(out);
 		snprintf(out + length, VX_REASON_MAX - length,
 			 "%s node %s to be fenced (it is off, and cannot be fenced? pcs stonith confirm %s)",
-			 i == 0 ? ": I/O stands still and waits for" : ", and", name, name);
+			 i == 0 ? waits : ", and", name, name);
 		uncovered |= node_is_uncovered(node, unfenced[i]);
 	}
 	if (uncovered) {

@@ -420,7 +420,7 @@ static void iod_lost(struct node *node)
 	 * Applications here have seen their writes fail, and those writes may still land. So the other
 	 * nodes stop their I/O now. The round cannot end before this node has aborted or is fenced.
 	 */
-	struct view_event event = { .type = VE_RECONF, .reason = "vxiod was lost" };
+	struct view_event event = { .type = VE_RECONF, .error = -VX_E_NODAEMON, .reason = "vxiod was lost" };
 
 	node_event(node, &event);
 }

@@ -54,7 +54,8 @@ struct node_work {
 	char reason[VX_REASON_MAX];
 	char progress[VX_REASON_MAX];
 	uint64_t max_epoch;
-	bool unclean, equal;
+	bool unclean, equal, io_runs;
+	enum view_io io; /* stop: what may go on (R38) */
 	struct view_member durable[VX_NODES_MAX];
 	size_t durable_count;
 	uint64_t open_claim[VX_OPEN_CLAIMS_MAX];
@@ -328,6 +329,8 @@ extern const struct node_ask node_ask_abort; /* node.c */
 void node_work_start(struct node *node, const struct node_ask *ask, uint64_t token,
 		     const struct view *view);
 /* May a joiner that sees this take part (R22)? */
+/* Asks both clients to stop. vxiod may leave the volumes of that scope running. */
+void node_work_stop(struct node *node, uint64_t token, enum view_io io);
 void node_work_admit(struct node *node, uint64_t token, const Vx__Look *look);
 void node_work_ack(struct node *node, enum node_client client, const Vx__StepAck *ack);
 void node_work_client_up(struct node *node, enum node_client client);

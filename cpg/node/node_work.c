@@ -50,6 +50,7 @@ static void work_end(struct node_work *work)
 				    .max_epoch = ended.max_epoch,
 				    .unclean = ended.unclean,
 				    .equal = ended.equal,
+				    .io_runs = ended.io_runs,
 				    .wall_s = clock_wall_ms() / 1000u,
 				    .durable = ended.durable,
 				    .durable_count = ended.durable_count,
@@ -165,6 +166,7 @@ static void work_send(struct node_work *work, enum node_client client)
 	run.reason = (char *)(uintptr_t)work->ask.reason;
 	run.master = work->ask.master;
 	run.equal = work->ask.equal;
+	run.io_scope = (Vx__IoScope)work->io;
 	run.look = work->look;
 	msg.body_case = VX__IPC__BODY_STEP_RUN;
 	msg.step_run = &run;
@@ -204,7 +206,7 @@ static void work_on_nothing(void *ctx)
 }
 
 static void work_start(struct node *node, const struct node_ask *ask, uint64_t token,
-		       const struct view *view, const Vx__Look *look)
+		       const struct view *view, const Vx__Look *look, enum view_io io)
 {
 	struct node_work *work = NULL;
 
@@ -220,6 +222,7 @@ static void work_start(struct node *node, const struct node_ask *ask, uint64_t t
 	work->serial = ++node->work_serial;
 	work->token = token;
 	work->ask = *ask;
+	work->io = io;
 	if (view != NULL) {
 		work->view = *view;
 		work->has_view = true;
@@ -258,7 +261,16 @@ static void work_start(struct node *node, const struct node_ask *ask, uint64_t t
 void node_work_start(struct node *node, const struct node_ask *ask, uint64_t token,
 		     const struct view *view)
 {
-	work_start(node, ask, token, view, NULL);
+	work_start(node, ask, token, view, NULL, VIEW_IO_NONE);
+}
+
+void node_work_stop(struct node *node, uint64_t token, enum view_io io)
+{
+	static const struct node_ask ask = {
+		VX__STEP__STEP_STOP, VE_STOPPED, true, true, "", 0, false,
+	};
+
+	work_start(node, &ask, token, NULL, NULL, io);
 }
 
 void node_work_admit(struct node *node, uint64_t token, const Vx__Look *look)
@@ -267,7 +279,7 @@ void node_work_admit(struct node *node, uint64_t token, const Vx__Look *look)
 		VX__STEP__STEP_ADMIT, VE_ADMITTED, false, true, "", 0, false,
 	};
 
-	work_start(node, &ask, token, NULL, look);
+	work_start(node, &ask, token, NULL, look, VIEW_IO_NONE);
 }
 
 static void work_take_durable(struct node_work *work, const Vx__StepAck *ack)
@@ -317,6 +329,7 @@ void node_work_ack(struct node *node, enum node_client client, const Vx__StepAck
 			work->max_epoch = ack->max_epoch;
 		}
 		work->unclean = work->unclean || ack->unclean;
+		work->io_runs = work->io_runs || ack->io_runs;
 		work->equal = work->equal || ack->equal; /* only vxiod says it */
 		work_take_durable(work, ack);
 		if (ack->look != NULL && work->look == NULL) {

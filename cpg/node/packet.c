@@ -77,7 +77,7 @@ int packet_decode(const void *data, size_t length, Vx__Cpg **out_msg)
 	X(proto_min) X(proto_max) X(leaving) X(claims)
 #define LEAVER_FIELDS(X) X(nodeid) X(nid) X(incarnation) X(fenced_at) X(equal)
 #define VIEW_FIELDS(X) X(epoch) X(master) X(protocol) X(cold) X(unfolded)
-#define HELLO_FIELDS(X) X(round) X(coordinator) X(member) X(let_go) X(ran) X(last_epoch) X(protocol) X(watched)
+#define HELLO_FIELDS(X) X(round) X(coordinator) X(member) X(let_go) X(ran) X(last_epoch) X(protocol) X(watched) X(io_runs)
 
 /* ---- from the schema to the view core ---- */
 
@@ -174,6 +174,7 @@ int packet_to_view(const Vx__Cpg *msg, uint32_t from, uint32_t pid, struct view_
 		to->type = VP_RSTART;
 		ring_from(msg->rstart->ring, &to->ring);
 		to->round = msg->rstart->round;
+		to->awaits_fencing = msg->rstart->awaits_fencing;
 		return 0;
 	case VX__CPG__BODY_HELLO:
 		return hello_from(msg->hello, to);
@@ -333,6 +334,7 @@ static void body_to(const struct view_packet *from, struct packet_parts *parts)
 	case VP_RSTART:
 		PARTS_BODY(parts, rstart, rstart, RSTART)->ring = &parts->ring;
 		parts->body.rstart.round = from->round;
+		parts->body.rstart.awaits_fencing = from->awaits_fencing;
 		return;
 	case VP_HELLO:
 		hello_to(from, parts);

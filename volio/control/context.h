@@ -48,6 +48,13 @@ void suspensions_resume(struct iod *iod, const ProtobufCBinaryData *txid, bool d
 /* Lifts a group's suspensions whose client has disconnected (V27), or all of them. */
 void suspensions_lift(struct iod *iod, const char *dgid, bool all);
 
+/*
+ * stop.c: suspends the shared volumes, but for those of the scope that can go on (V206). Returns
+ * how many of them serve applications. If that is 0, the gather's part ends when nothing is in
+ * flight.
+ */
+uint32_t stop_shared_volumes(struct iod *iod, Vx__IoScope scope, struct gather *gather);
+
 /* iosteps.c */
 void steps_run(struct cluster *cluster, const Vx__StepRun *run);
 void steps_lost(struct cluster *cluster); /* the connection to vxclustd is gone */

@@ -3,7 +3,8 @@
  * The steps of a reconfiguration as vxclustd asks for them (docs/design/PROTOCOL.md 5): what each does to
  * shared volumes.
  *
- *   STOP     gate shut; resyncs and windows end; acknowledged when nothing is in flight (V17)
+ *   STOP     gate shut; resyncs and windows end; acknowledged when nothing is in flight (V17).
+ *            During a fencing some volumes go on, until a second STOP (V206)
  *   ROLE     only with exported disks: what other nodes sent before the view has landed, or never will (R31)
  *   RECOVER  the master, or its deputy, folds the maps of leavers that were not clean (V15)
  *   RESUME   recovery maps are read (V18), the gate opens, owned resyncs begin (V25)
@@ -23,7 +24,6 @@
 #include "base/timeouts.h"
 #include "base/bits.h"
 #include "volio/control/context.h"
-#include "volio/instant/instant.h"
 #include "volio/link/cluster_own.h"
 #include "volio/net/network.h"
 #include "volio/resync/fold.h"
@@ -175,13 +175,6 @@ static void progress_on_timer(void *ctx)
 
 /* ---- stop ---- */
 
-static void stop_volume(struct cluster *cluster, struct volume *volume, void *ctx)
-{
-	(void)cluster;
-	sync_stop(volume);
-	volume_hold(volume, VIO_HOLD_CLUSTER, ctx);
-}
-
 static void stop_drained(struct gather *gather)
 {
 	struct step_parts *parts = gather->ctx;
@@ -193,16 +186,21 @@ static void stop_drained(struct gather *gather)
 	free(parts);
 }
 
-static void stop_begin(struct cluster *cluster)
+static void stop_begin(struct cluster *cluster, Vx__IoScope scope)
 {
 	struct step_parts *parts = step_parts_begin(cluster, stop_drained);
 
 	cluster->gate_open = false;
 	cluster->live = false;
 	network_stop(cluster->iod->network);
-	each_shared(cluster, stop_volume, &parts->gather);
-	sync_forget(cluster->iod);
-	instants_on_stop(cluster->iod);
+
+	const uint32_t running = stop_shared_volumes(cluster->iod, scope, &parts->gather);
+
+	if (running > 0) {
+		log_notice("I/O goes on during the fencing, on %u shared volume%s", running, running == 1 ? "" : "s");
+		cluster->step = VX__STEP__STEP_NONE;
+		cluster_ack_running(cluster);
+	}
 	gather_end(&parts->gather, 0, NULL);
 }
 
@@ -538,9 +536,7 @@ void steps_lost(struct cluster *cluster)
 	cluster->gate_open = false;
 	cluster->live = false;
 	network_set_peers(cluster->iod->network, NULL);
-	each_shared(cluster, stop_volume, &parts->gather);
-	sync_forget(cluster->iod);
-	instants_on_stop(cluster->iod);
+	(void)stop_shared_volumes(cluster->iod, VX__IO_SCOPE__SCOPE_NONE, &parts->gather);
 	gather_end(&parts->gather, 0, NULL);
 	if (!iod_is_clean(cluster->iod)) {
 		log_err("vxclustd: the connection is lost: I/O to shared volumes stops");
@@ -600,7 +596,7 @@ void steps_run(struct cluster *cluster, const Vx__StepRun *run)
 	loop_timer_set(cluster->iod->loop, &cluster->progress, VX_PROGRESS_MS, progress_on_timer,
 		       cluster);
 	if (run->step == VX__STEP__STEP_STOP) {
-		stop_begin(cluster);
+		stop_begin(cluster, run->io_scope);
 	} else if (run->step == VX__STEP__STEP_ROLE) {
 		network_begin_view(cluster->iod->network);
 		steps_poke(cluster);

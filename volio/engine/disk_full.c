@@ -5,7 +5,7 @@
 #include <errno.h>
 
 #include "volio/config/disk_error.h"
-#include "volio/engine/vio.h"
+#include "volio/engine/engine.h"
 
 bool disk_error_awaits_space(struct vio *vio, int error)
 {
@@ -15,9 +15,9 @@ bool disk_error_awaits_space(struct vio *vio, int error)
 		return false;
 	}
 	if (now_ms >= vio->full_until_ms) { /* the first error of this shortage */
-		vio->space_deadline_ms = now_ms + DISK_FULL_WAIT_MS;
+		vio->full_since_ms = now_ms;
 	}
 	vio->full_until_ms = now_ms + ERROR_RECENT_MS;
-	vio->awaits_space = now_ms < vio->space_deadline_ms;
+	vio->awaits_space = now_ms - vio->full_since_ms < vio_wait_limit_ms(vio, WAIT_SPACE);
 	return vio->awaits_space;
 }

@@ -5,8 +5,6 @@
 
 #include <stdbool.h>
 
-#define DISK_FULL_WAIT_MS 60000 /* a mirror waits so long for space before it is detached */
-
 struct vio;
 
 /*

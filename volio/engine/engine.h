@@ -4,6 +4,7 @@
 #define VX_VOLIO_ENGINE_H
 
 #include "base/timeouts.h"
+#include "volio/config/io_wait.h"
 #include "volio/engine/vio.h"
 
 #define REQUEST_OF(member, pointer) \
@@ -49,6 +50,9 @@ void io_note_trouble(struct io_request *request); /* it waits because of a disk:
 void io_park(struct io_request *request);
 void io_retry_parked(struct vio *vio);
 void io_expire_parked(struct vio *vio);
+/* V61: how long this volume's requests wait for that. */
+uint64_t vio_wait_limit_ms(const struct vio *vio, enum io_wait wait);
+void io_restart_waits(struct vio *vio); /* V207: a view resumes a volume that has gone on */
 void io_fail_writes(struct vio *vio);  /* V37 */
 void io_fail_waiting(struct vio *vio); /* dead: everything that is not issued fails now */
 void io_range_leave(struct vio *vio, struct range_lock *lock);

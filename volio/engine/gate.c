@@ -178,6 +178,8 @@ void gate_run_release(struct lane_call *call)
 	}
 	if ((call->bits & VIO_HOLD_CLUSTER) != 0) {
 		vio->parked_before_view = !TAILQ_EMPTY(&vio->parked);
+		io_restart_waits(vio);
+		vio->awaits_view = vio->reads_source = false;
 	}
 	vio->hold &= ~call->bits;
 	if (vio->hold == 0 && vio->held_us != 0) {
@@ -186,6 +188,13 @@ void gate_run_release(struct lane_call *call)
 		vio->held_us = 0;
 	}
 	gate_open(vio);
+	lane_call_end(call, 0);
+}
+
+void gate_run_await_view(struct lane_call *call)
+{
+	call->vio->awaits_view = true;
+	call->vio->reads_source |= call->bits != 0 && !LIFE_MUTANT(V206_SOURCE);
 	lane_call_end(call, 0);
 }
 

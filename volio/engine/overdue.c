@@ -259,7 +259,7 @@ static bool overdue_is_due(const struct vio *vio, const struct iodisk *disk, uin
 	uint64_t now_ms = vio->lane->now_us / 1000;
 	uint32_t plexes = UINT32_MAX;
 
-	if (waited_ms <= vio->limits.io_ms && !overdue_has(vio, disk)) {
+	if (waited_ms <= vio_wait_limit_ms(vio, WAIT_TRANSFER) && !overdue_has(vio, disk)) {
 		lateness_ms = MAX(lateness_ms, disk_clock_silence_ms(&disk->clock, now_ms));
 		plexes = waited_ms >= VX_DISK_LATE_MS ? plexes_ahead(vio->conf, vio->limits, lateness_ms, now_ms) : 0;
 	}

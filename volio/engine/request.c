@@ -122,9 +122,14 @@ static uint32_t io_late_plexes(struct vio *vio)
 	return vio->late_plexes;
 }
 
+static bool io_may_differ(const struct vio *vio, uint64_t start, uint64_t end)
+{
+	return vio->reads_source || (vio->recover_count > 0 && !io_is_recovered(vio, start, end));
+}
+
 uint32_t io_prompt_plexes(struct vio *vio, uint64_t start, uint64_t end)
 {
-	if (vio->recover_count > 0 && !io_is_recovered(vio, start, end)) {
+	if (io_may_differ(vio, start, end)) {
 		return 0; /* V22 */
 	}
 	return bits_lowest(vio->conf->plexes) & ~io_late_plexes(vio);
@@ -138,7 +143,7 @@ int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_the
 	if (may == 0) {
 		return -1;
 	}
-	if (vio->recover_count > 0 && !io_is_recovered(vio, start, end) && !MUTANT(V22_READ)) {
+	if (io_may_differ(vio, start, end) && !MUTANT(V22_READ)) {
 		return __builtin_ctz(may); /* V22 */
 	}
 	if (conf->plexes > 1 && (may & ~io_late_plexes(vio)) != 0 && !LIFE_MUTANT(V171_AVOID)) {
@@ -586,6 +591,31 @@ void io_retry_parked(struct vio *vio)
 	}
 }
 
+uint64_t vio_wait_limit_ms(const struct vio *vio, enum io_wait wait)
+{
+	return io_wait_limit_ms(wait, (struct wait_terms){ vio->lane->stall_ms, vio->limits.io_ms, vio->outage_ms,
+							   vio->awaits_view });
+}
+
+/* The stop before the view may have been shorter than a tick. */
+void io_restart_waits(struct vio *vio)
+{
+	struct io_request *request;
+
+	if (!vio->awaits_view) {
+		return;
+	}
+	TAILQ_FOREACH(request, &vio->parked, link)
+	{
+		request->parked_ticks = 0;
+		request->troubled_us = vio->lane->now_us;
+	}
+	TAILQ_FOREACH(request, &vio->stranded, link)
+	{
+		request->troubled_us = vio->lane->now_us;
+	}
+}
+
 /*
  * Behind a shut gate a request waits as any other one: no transaction can help it. Nor is anything told:
  * the configuration may be another one, whose plexes have other indexes.
@@ -593,8 +623,7 @@ void io_retry_parked(struct vio *vio)
 void io_expire_parked(struct vio *vio)
 {
 	struct io_request *request, *next;
-	/* V61: Corosync may stall before the votes of the detach, and again before its commit. */
-	uint64_t limit_ticks = (VX_PARK_MS + UINT64_C(2) * vio->lane->stall_ms) / VX_DRL_TICK_MS;
+	uint64_t limit_ticks = vio_wait_limit_ms(vio, WAIT_DETACH) / VX_DRL_TICK_MS;
 	const bool is_cut_off = vio->lane->is_cut_off;
 	bool tell = false;
 

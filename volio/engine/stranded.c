@@ -8,13 +8,13 @@
 /* then_us 0: never. */
 static bool stranded_within(const struct vio *vio, uint64_t then_us, uint64_t ms)
 {
-	return then_us != 0 && vio->lane->now_us - then_us < ms * 1000;
+	return then_us != 0 && (vio->lane->now_us - then_us) / 1000 < ms;
 }
 
 /* V61: all nodes must answer about their disks */
 static bool stranded_has_outage(const struct vio *vio)
 {
-	return stranded_within(vio, vio->outage_us, VX_OUTAGE_AFTER_MS + vio->lane->stall_ms);
+	return stranded_within(vio, vio->outage_us, vio_wait_limit_ms(vio, WAIT_RETURN));
 }
 
 /* V200. A transfer for a snapshot does not wait for the link, because another node can make it. */
@@ -36,11 +36,11 @@ static bool stranded_may_wait(const struct io_request *request)
 	const struct vio *vio = request->vio;
 
 	if (stranded_is_cut_off(request)) {
-		return stranded_within(vio, request->troubled_us, vio->outage_ms);
+		return stranded_within(vio, request->troubled_us, vio_wait_limit_ms(vio, WAIT_OUTAGE));
 	}
-	return !stranded_within(vio, vio->gave_up_us, VX_OUTAGE_AFTER_MS) &&
+	return (vio->awaits_view || !stranded_within(vio, vio->gave_up_us, VX_OUTAGE_AFTER_MS)) &&
 	       stranded_within(vio, request->troubled_us,
-			       stranded_has_outage(vio) ? vio->outage_ms : VX_OUTAGE_DOUBT_MS + vio->lane->stall_ms);
+			       vio_wait_limit_ms(vio, stranded_has_outage(vio) ? WAIT_OUTAGE : WAIT_CONFIRMATION));
 }
 
 static bool stranded_add(struct io_request *request)

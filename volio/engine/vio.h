@@ -170,6 +170,8 @@ struct vio {
 	atomic_bool block_writes_through; /* V182: its block device may get no flushes; set by the main thread */
 	uint64_t submitted; /* requests until now */
 	bool parked_before_view; /* Some requests were parked already when the last view opened the gate. */
+	bool awaits_view;  /* V207: the view has closed, and the volume has gone on */
+	bool reads_source; /* V206: ... while a lost node may leave its plexes different */
 	bool retry;   /* the configuration changed: parked requests run again when the gate opens */
 	bool opening; /* the queue at the gate is being let go */
 	uint32_t in_flight; /* issued requests, log writes, copies */
@@ -184,7 +186,7 @@ struct vio {
 	struct copy_job *parked_copy; /* ... which it waits for */
 	uint32_t outage_ms;		/* so long a request waits for the disks (V55); the same */
 	bool awaits_space; /* V62: held writes run again at the next tick */
-	uint64_t full_until_ms, space_deadline_ms;
+	uint64_t full_since_ms, full_until_ms;
 	uint64_t outage_us, gave_up_us; /* when they were last known to be away; one waited in vain */
 	uint64_t cut_off_us;		/* V200: when a request last failed while a host was unreachable */
 	bool was_cut_off;		/* ... and whether one was at the last tick */

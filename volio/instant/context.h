@@ -22,6 +22,7 @@
 #define VX_VOLIO_INSTANT_CONTEXT_H
 
 #include "base/timeouts.h"
+#include "volio/config/io_wait.h"
 #include "volio/cow/cow_format.h"
 #include "volio/cow/cow_links.h"
 #include "volio/cow/cow_writers.h"
@@ -202,6 +203,8 @@ struct instant {
 	struct instant_io *probe;
 	struct loop_timer retry;
 	uint64_t last_error_ms, down_logged_ms;
+	uint64_t full_since_ms, full_until_ms; /* V62: a store has lacked space in its pool. */
+	bool awaits_view;		       /* V208: the session has outlived its view. */
 };
 
 struct instants {
@@ -248,6 +251,9 @@ void instant_run(struct instant *instant);
 void instant_run_later(struct instant *instant);
 /* V55: returns true while disks may still be coming back from an outage. */
 bool instant_in_outage(const struct instant *instant);
+/* V62: returns true while the pool of a store is full, and may still get space in time. */
+bool instant_awaits_space(const struct instant *instant);
+uint64_t instant_wait_limit_ms(const struct instant *instant, enum io_wait wait);
 
 /* ---- session.c ---- */
 

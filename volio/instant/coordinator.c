@@ -34,7 +34,8 @@ void coordinator_report(struct store *store, Vx__InstantNeed need, struct instan
 	Vx__IodInstant event = VX__IOD_INSTANT__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 
-	if (*reported_ms != 0 && clock_ms() - *reported_ms < pause_ms) {
+	if ((*reported_ms != 0 && clock_ms() - *reported_ms < pause_ms) ||
+	    (store->instant->awaits_view && !LIFE_MUTANT(V208_REPORT))) {
 		return;
 	}
 	*reported_ms = clock_ms();
@@ -101,7 +102,8 @@ static uint32_t cache_reserve(struct store *store)
 		 cow_sweep(&store->instant->links, &store->cow, SWEEP_SLOTS));
 	if (slot == COW_NO_SLOT) {
 		store->full_since_ms = store->full_since_ms ?: clock_ms();
-		bool has_waited = clock_ms() - store->full_since_ms > VX_COW_GROW_MS;
+		bool has_waited = clock_ms() - store->full_since_ms >
+				  instant_wait_limit_ms(store->instant, WAIT_GROWTH);
 
 		coordinator_report(store,
 				   has_waited ? VX__INSTANT_NEED__INSTANT_OVERFLOW
@@ -242,7 +244,8 @@ static void copy_on_read(struct instant_io *io, int error)
 	struct cow_place from = { 0 };
 	enum io_kind kind = IO_WRITE;
 
-	if (error != 0 && error != -ETIMEDOUT && error != -ENODEV && !LIFE_MUTANT(V144_SALVAGE)) {
+	if (error != 0 && error != -ETIMEDOUT && error != -ENODEV && !instant->awaits_view &&
+	    !LIFE_MUTANT(V144_SALVAGE)) {
 		salvage_run(copy);
 		return;
 	}
@@ -423,7 +426,7 @@ void coordinator_run(struct instant *instant)
 	}
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
 	     store = LIST_NEXT(store, entry)) {
-		if (store_is_local(store)) {
+		if (store_is_local(store) && !instant->awaits_view) {
 			store_watch(store);
 			salvage_resume(store);
 			fill_run(store);

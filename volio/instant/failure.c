@@ -66,7 +66,9 @@ static void failure_hand_over(void *ctx)
 	struct instant *instant = ctx;
 
 	instant->session.passed++;
-	instant->session.tries = instant_in_outage(instant) ? 0 : instant->session.tries + 1;
+	instant->session.tries = instant_in_outage(instant) || instant_awaits_space(instant)
+					 ? 0
+					 : instant->session.tries + 1;
 	session_restart(instant);
 }
 
@@ -114,7 +116,7 @@ static void probe_on_read(struct instant_io *io, int error)
 	/* V200: a node that is cut off from the origin cannot tell whether the others are. */
 	const bool can_judge =
 		error != 0 ? !instant->iod->lane[0]->is_cut_off || LIFE_MUTANT(V200_SNAPSHOT)
-			   : !instant_in_outage(instant);
+			   : !instant_in_outage(instant) && !instant_awaits_space(instant);
 	bool gives_up = instant->session.tries + 1 >= tries && can_judge;
 
 	instant->probe = NULL;
@@ -174,6 +176,9 @@ int failure_on_step(struct instant *instant, const struct cow_step *step, uint64
 {
 	const struct cow_link *link = step->link;
 
+	if (instant->awaits_view && !LIFE_MUTANT(V208_REPORT)) {
+		return -EAGAIN; /* The next view's session tries again. */
+	}
 	/* Each origin gets its own probe, so one that keeps failing delays no other. */
 	if (!link->is_probed &&
 	    (instant->failure == FAILURE_NONE || instant->failure == FAILURE_GIVEN_UP)) {

@@ -8,6 +8,7 @@
 
 #include "base/bits.h"
 #include "base/errors.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "volio/engine/deferral.h"
 #include "volio/instant/context.h"
@@ -292,6 +293,21 @@ bool instant_in_outage(const struct instant *instant)
 	       clock_ms() - group->outage_ms < VX_OUTAGE_AFTER_MS;
 }
 
+bool instant_awaits_space(const struct instant *instant)
+{
+	return clock_ms() < instant->full_until_ms && !LIFE_MUTANT(V62_SNAPSHOT) &&
+	       clock_ms() - instant->full_since_ms < instant_wait_limit_ms(instant, WAIT_SPACE);
+}
+
+uint64_t instant_wait_limit_ms(const struct instant *instant, enum io_wait wait)
+{
+	const struct iod *iod = instant->iod;
+
+	return io_wait_limit_ms(wait, (struct wait_terms){ iod->stall_ms, iod->limits.io_ms,
+							   iod->outage_wait_s * 1000,
+							   instant->awaits_view });
+}
+
 /* ---- the calls from outside ---- */
 
 void instant_on_load(struct iod_group *group, bool has_links)
@@ -339,7 +355,13 @@ void instants_on_stop(struct iod *iod)
 {
 	for (struct instant *instant = LIST_FIRST(&iod->instants->all); instant != NULL;
 	     instant = LIST_NEXT(instant, entry)) {
-		if (instant->is_shared) {
+		const struct iod_group *group = iod_group(iod, instant->dgid);
+
+		/* V208: no other session can begin without this node. */
+		instant->awaits_view =
+			group != NULL && group->keeps_session && instant_is_running(instant) &&
+			instant->failure == FAILURE_NONE && !LIFE_MUTANT(V208_SESSION);
+		if (instant->is_shared && !instant->awaits_view) {
 			session_pause(instant);
 			instant->session.passed = instant->session.tries = 0;
 		}

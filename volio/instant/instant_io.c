@@ -36,6 +36,11 @@ static void io_on_end(struct lane_call *call)
 	struct instant *instant = io->instant;
 	bool was_overdue = io->is_overdue;
 
+	if (call->result == -ENOSPC && io->store != 0) {
+		instant->full_since_ms =
+			clock_ms() < instant->full_until_ms ? instant->full_since_ms : clock_ms();
+		instant->full_until_ms = clock_ms() + ERROR_RECENT_MS;
+	}
 	io->is_sent = io->is_overdue = false;
 	if (io->done != NULL) {
 		io->done(io, call->result);
@@ -118,9 +123,15 @@ static bool store_is_behind(const struct instant_io *io)
 static bool io_has_timed_out(struct instant_io *io)
 {
 	const struct volume *volume = instant_volume(io->instant, io->volume);
-	uint32_t limit = io->instant->iod->limits.io_ms / INSTANT_TICK_MS;
 
 	if (io->store == 0 || io->is_overdue || volume == NULL || volume->holds != 0) {
+		return false;
+	}
+
+	const uint64_t limit_ms = instant_wait_limit_ms(
+		io->instant, volume->conf->layered ? WAIT_LAYERED_STORE : WAIT_STORE);
+
+	if (limit_ms == IO_WAIT_FOREVER) {
 		return false;
 	}
 	io->instant->last_error_ms = io->ticks > 0 ? clock_ms() : io->instant->last_error_ms;
@@ -129,10 +140,8 @@ static bool io_has_timed_out(struct instant_io *io)
 	io->ticks = volume->conf->written > 1 || disk_error_find(volume->conf, -ENOSPC) != NULL
 			    ? 1
 			    : io->ticks + 1;
-	if (volume->conf->layered) {
-		return limit != 0 && io->ticks > 3 * limit;
-	}
-	return limit != 0 && (io->ticks > limit || store_is_behind(io));
+	return io->ticks > limit_ms / INSTANT_TICK_MS ||
+	       (!volume->conf->layered && store_is_behind(io));
 }
 
 void instant_ios_tick(struct instant *instant)

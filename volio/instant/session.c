@@ -295,6 +295,9 @@ void session_advance(struct instant *instant)
 
 bool session_admits_read(struct instant *instant)
 {
+	if (instant->awaits_view && (instant->session.readers & instant->session.self) == 0) {
+		return false;
+	}
 	instant->read_ms = clock_ms() ?: 1;
 	if (instant_is_running(instant) &&
 	    (instant->session.readers & instant->session.self) == 0) {

@@ -337,18 +337,18 @@ void waiters_run(struct instant *instant)
  */
 static bool waiter_has_expired(struct waiter *waiter)
 {
-	const struct iod *iod = waiter->instant->iod;
-	const uint64_t limit_ms = iod->outage_wait_s * UINT64_C(1000) +
-				  UINT64_C(4) * MAX(iod->limits.io_ms, VX_PARK_MS);
+	const uint64_t limit_ms = instant_wait_limit_ms(waiter->instant, WAIT_COPY);
 
-	return waiter->io == NULL && iod->limits.io_ms != 0 && waiter_may_run(waiter) &&
+	return waiter->io == NULL && limit_ms != IO_WAIT_FOREVER && waiter_may_run(waiter) &&
 	       ++waiter->copy_ticks > limit_ms / INSTANT_TICK_MS;
 }
 
 /* Each new session tries to read the missing tables again. */
 void waiters_tick(struct instant *instant)
 {
-	bool is_patient = instant->failure == FAILURE_PROBING || instant_in_outage(instant);
+	const uint64_t limit_ms = instant_wait_limit_ms(instant, WAIT_TABLE);
+	bool is_patient = instant->failure == FAILURE_PROBING || instant_in_outage(instant) ||
+			  instant_awaits_space(instant) || limit_ms == IO_WAIT_FOREVER;
 	bool lacks_table = false;
 
 	for (struct waiter *waiter = TAILQ_FIRST(&instant->waiters), *next = NULL; waiter != NULL;
@@ -367,11 +367,11 @@ void waiters_tick(struct instant *instant)
 			failure_probe_for_outage(instant, waiter_link(waiter));
 		}
 		waiter->ticks += !is_patient;
-		if (waiter->ticks > VX_COW_READ_WAIT_MS / INSTANT_TICK_MS) {
+		if (waiter->ticks > limit_ms / INSTANT_TICK_MS) {
 			waiter_end(waiter, -EIO);
 		}
 	}
-	if (lacks_table && instant->failure != FAILURE_PROBING &&
+	if (lacks_table && instant->failure != FAILURE_PROBING && !instant->awaits_view &&
 	    clock_ms() - instant->session.began_ms > 2 * INSTANT_TICK_MS) {
 		instant->session.passed++;
 		session_restart(instant);

@@ -64,6 +64,16 @@ void cluster_ack(struct cluster *cluster, Vx__Step step, uint64_t serial, bool p
 	cluster_say_ack(cluster, &ack);
 }
 
+void cluster_ack_running(struct cluster *cluster)
+{
+	Vx__StepAck ack = VX__STEP_ACK__INIT;
+
+	ack.step = VX__STEP__STEP_STOP;
+	ack.serial = cluster->serial;
+	ack.io_runs = true;
+	cluster_say_ack(cluster, &ack);
+}
+
 void cluster_ack_left(struct cluster *cluster, bool unclean, bool differs)
 {
 	Vx__StepAck ack = VX__STEP_ACK__INIT;

@@ -39,6 +39,8 @@ struct cluster {
 /* LEAVE is done. unclean: what was removed needs recovery (V16); differs: a volume without a log
  * does (V49). */
 void cluster_ack_left(struct cluster *cluster, bool unclean, bool differs);
+/* STOP is done, but for the volumes that go on (V206). */
+void cluster_ack_running(struct cluster *cluster);
 void cluster_ack(struct cluster *cluster, Vx__Step step, uint64_t serial, bool progress, int error,
 		 const char *reason);
 void cluster_register(struct cluster *cluster);

@@ -48,6 +48,7 @@ struct iod_group {
 	uint64_t asker;	     /* the connection that loaded what runs; 0: nobody, or not all of it (V45) */
 	uint64_t epoch, seq; /* ... and which content that is */
 	bool has_closed;     /* a volume may still be closed to opens by a transaction */
+	bool keeps_session;  /* V208: a linked volume goes on during this fencing */
 	bool resyncs_idle;   /* no volume had resync work when it was last examined (V45) */
 	uint64_t outage_ms;  /* V55: when no node was last known to reach its disks; 0: never */
 	uint64_t fails_writes_ms; /* V37: until then a volume may fail this node's writes without trying them. */

@@ -493,8 +493,17 @@ void volume_busy_end(struct volume *volume)
 
 void volume_hold(struct volume *volume, enum vio_hold hold, struct gather *gather)
 {
-	volume->holds |= hold;
-	volume_call(volume, gate_run_hold, hold, 0, gather);
+	/* V206: only the next view may resume it. */
+	const uint32_t holds = hold | (volume->awaits_view ? VIO_HOLD_CLUSTER : 0);
+
+	volume->awaits_view = false;
+	volume->holds |= holds;
+	volume_call(volume, gate_run_hold, holds, 0, gather);
+}
+
+void volume_await_view(struct volume *volume, bool reads_source)
+{
+	volume_call(volume, gate_run_await_view, reads_source, 0, NULL);
 }
 
 void volume_release(struct volume *volume, enum vio_hold hold)

@@ -104,6 +104,7 @@ struct volume {
 	uint64_t refusal_logged_ms; /* of an open (V46) */
 	struct opening_list openings; /* that wait */
 	struct exclusive exclusive;   /* what for, unless it is closed */
+	bool awaits_view; /* V206: the view has closed, and its I/O goes on */
 	bool closed;	  /* a transaction makes it exclusive: opens wait until that is over (V46) */
 	bool leaving;	  /* being removed: no new opens */
 	bool leaves_clean; /* ... and it is flushed first (V16) */
@@ -136,6 +137,8 @@ void volume_remove(struct volume *volume, bool clean, int error, struct gather *
 /* Puts a hold; gather's part ends when nothing is in flight (-ECANCELED: released before). */
 void volume_hold(struct volume *volume, enum vio_hold hold, struct gather *gather);
 void volume_release(struct volume *volume, enum vio_hold hold);
+/* V206: tells the lane that the view has closed. That lasts until VIO_HOLD_CLUSTER is released. */
+void volume_await_view(struct volume *volume, bool reads_source);
 /*
  * Held and drained: flushes it and clears the active map. gather's part: -VX_E_DIFFERS with the reason if regions
  * of it may differ since writes of this node.

@@ -101,7 +101,7 @@ START_TEST(a_write_goes_on_when_its_pool_has_space_again)
 		add_log();
 	}
 	ck_assert(submit(vio[0], IO_WRITE, 0, BYTES, false));
-	stay_full(DISK_FULL_WAIT_MS - VX_DRL_TICK_MS);
+	stay_full(VX_POOL_WAIT_MS - VX_DRL_TICK_MS);
 	ck_assert_uint_eq(ended, 0);
 	ck_assert_ptr_eq(disk_error_find(conf, -ENOSPC), &hand.disk[0]);
 	expect_success();
@@ -111,7 +111,7 @@ END_TEST
 START_TEST(a_plex_in_a_pool_that_stays_full_is_reported)
 {
 	ck_assert(submit(vio[0], IO_WRITE, 0, BYTES, false));
-	stay_full(DISK_FULL_WAIT_MS + 2 * VX_DRL_TICK_MS);
+	stay_full(VX_POOL_WAIT_MS + 2 * VX_DRL_TICK_MS);
 	ck_assert_uint_eq(told, FIRST_PLEX);
 	ck_assert_uint_eq(ended, 0);
 	io_fail_writes(vio[0]);

@@ -52,6 +52,7 @@ static const struct rule {
 	{ "volume", "failed", "volume.failed", "critical", true, "Volume %s cannot be read.%s" },
 	{ "volume", "started", "volume.started", "info", false, "Volume %s is started.%s" },
 	{ "volume", "stopped", "volume.stopped", "info", false, "Volume %s is stopped.%s" },
+	{ "goes-on", "yes", "volume.continues", "info", true, "Volume %s goes on while a lost node is fenced.%s" },
 	{ "snapshot", "invalid", "snapshot.invalid", "warning", true, "Snapshot %s is invalid: %s." },
 	{ "snapshot", "unreachable", "snapshot.unreachable", "warning", true, "Snapshot %s cannot be read: %s." },
 	{ "snapshot", "filling", "snapshot.filling", "info", true, "Snapshot %s is being filled.%s" },
@@ -254,6 +255,7 @@ static void observe_volume(struct diff *diff, const struct json_object *volume)
 		OBSERVE(diff, "redundancy", group, name,
 			whole ? "whole" : fact_text(volume, "redundancy"));
 		OBSERVE(diff, "volume", group, name, fact_text(volume, "state"));
+		OBSERVE(diff, "goes-on", group, name, fact_flag(volume, "goes_on") ? "yes" : "no");
 	}
 }
 

@@ -35,6 +35,7 @@ static const struct gauge {
 	{ "site_starts_alone", "sites", "alone", "starts", 0, "1 if a cluster could also start without the other sites." },
 	{ "volume_started", "volumes", "state", "started", 0, "1 if the volume is started and has not failed." },
 	{ "volume_failed", "volumes", "state", "failed", 0, "1 if no up-to-date mirror can be read." },
+	{ "volume_frozen", "volumes", "frozen", NULL, 1, "1 while its I/O waits for a reconfiguration." },
 	{ "volume_readable", "volumes", "readable", NULL, 1, "1 if the volume and all that it depends on can be read." },
 	{ "volume_failures_tolerated", "volumes", "failures_tolerated", NULL, 1, "The further disks that may fail, whichever they are." },
 	{ "volume_degraded", "volumes", "redundancy", "degraded", 0, "1 if a mirror or log is detached." },

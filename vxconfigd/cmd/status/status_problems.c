@@ -16,6 +16,7 @@
 #include "vxconfigd/cmd/status/status_model.h"
 
 #define LONG_FREEZE_MS 10000
+#define NAMED_VOLUMES_MAX 3
 #define BACKUP_OVERDUE_S (INT64_C(2) * 86400) /* as in the alert VxhaBackupOld */
 #define BACKUP_LONGEST_S (INT64_C(20) * 3600) /* as in vxha-backup@.service */
 #define CLUSTER_FILE_SYSTEMS "gfs2 ocfs2 vxfs"
@@ -139,6 +140,25 @@ static bool judge_daemons(struct judge *judge)
 	return true;
 }
 
+/* V206: begins the sentence about a reconfiguration with the volumes that it has not stopped. */
+static void describe_freeze(const struct judge *judge, char *out, size_t size)
+{
+	size_t count = 0;
+
+	out[0] = '\0';
+	FACT_FOR_EACH (volume, judge->model, "volumes") {
+		if (fact_flag(volume, "goes_on") && fact_is(volume, "parent", "") &&
+		    ++count <= NAMED_VOLUMES_MAX) {
+			text_append(out, size, "%s%s/%s", count == 1 ? "I/O goes on for " : ", ",
+				    fact_text(volume, "group"), fact_text(volume, "name"));
+		}
+	}
+	if (count > NAMED_VOLUMES_MAX) {
+		text_append(out, size, " and %zu more", count - NAMED_VOLUMES_MAX);
+	}
+	text_append(out, size, count > 0 ? ". All else" : "I/O");
+}
+
 static void judge_cluster(struct judge *judge)
 {
 	const struct json_object *cluster = fact_get(judge->model, "cluster");
@@ -166,8 +186,11 @@ static void judge_cluster(struct judge *judge)
 			fact_text(cluster, "state"), colon, why);
 		remedy(judge, "If that lasts: vxclustadm -v nodestate");
 	} else if (fact_flag(cluster, "frozen")) {
+		char subject[VX_REASON_MAX];
+
+		describe_freeze(judge, subject, sizeof(subject));
 		problem(judge, freeze_ms >= LONG_FREEZE_MS ? CRITICAL : WARNING, "cluster.frozen",
-			NULL, "I/O waits for a reconfiguration%s%s.", colon, why);
+			NULL, "%s waits for a reconfiguration%s%s.", subject, colon, why);
 		remedy(judge, "If that lasts: vxclustadm -v nodestate; pcs stonith history");
 	}
 }

@@ -172,6 +172,8 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	json_add_text(volume, "comment", vol->comment);
 	status_add_backup(volume, vol, storage->time_s);
 	json_add_number(volume, "dirty_regions", 0);
+	json_add_bool(volume, "frozen", false);
+	json_add_bool(volume, "goes_on", false);
 	json_add_number(volume, "unreadable_bytes", 0);
 	json_add_text(volume, "device_error", "");
 	if (volume_is_undecided(config, vol)) {
@@ -482,6 +484,11 @@ static void add_local_state(const struct storage *storage, const Vx__IodReport *
 		if (index < config->n_vol) {
 			json_add_number(storage->volume[index], "dirty_regions",
 					info->dirty_regions);
+			json_add_bool(storage->volume[index], "frozen",
+				      io->gate == VX__GATE__GATE_CLOSED && !info->is_private &&
+					      info->suspended);
+			json_add_bool(storage->volume[index], "goes_on",
+				      info->awaits_view && config->vol[index]->store == NULL);
 			json_add_text(storage->volume[index], "device_error",
 				      volume_awaits_image(config->vol[index]) ? "" : info->trouble);
 		}

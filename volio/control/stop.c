@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Suspends the shared volumes when a view closes, but for those that go on during a fencing. */
+#include "base/mutant.h"
+#include "volio/control/context.h"
+#include "volio/instant/instant.h"
+#include "volio/resync/sync.h"
+#include "volio/volume/volume.h"
+
+/* A subvolume follows its layered volume. */
+static const struct volconf *conf_of_whole(const struct volume *volume)
+{
+	const struct iod_group *group = volume->group;
+	const struct volume *upper =
+		volume->conf->upper_rid != 0
+			? iod_volume(group->iod, group->dgid, volume->conf->upper_rid)
+			: NULL;
+
+	return (upper ?: volume)->conf;
+}
+
+/* Another node would need this node's answer to become a writer (V46, V68, T2). */
+static bool has_no_other_writer(const struct volume *volume)
+{
+	return conf_of_whole(volume)->exclusive ||
+	       volume->group->activation == VX__ACTIVATION__ACT_EW ||
+	       volume->group->activation == VX__ACTIVATION__ACT_RO;
+}
+
+static bool is_store(const struct volume *volume)
+{
+	return conf_of_whole(volume)->store.id != 0;
+}
+
+static bool uses_data_link(const struct volconf *conf)
+{
+	bool is_remote = conf->is_fss;
+
+	for (uint32_t i = 0; i < conf->disks; i++) {
+		is_remote |= conf->disk[i]->remote != NULL;
+	}
+	return is_remote && !LIFE_MUTANT(V206_LOCAL);
+}
+
+/* A suspended volume may be the subject of a change that other nodes have applied (T5). */
+static bool can_go_on(const struct volume *volume)
+{
+	return (volume->holds == 0 || LIFE_MUTANT(V206_SUSPENDED)) && !volume->leaving &&
+	       volconf_is_usable(volume->conf) && !uses_data_link(volume->conf);
+}
+
+static uint32_t group_choose(struct iod_group *group, Vx__IoScope scope)
+{
+	struct volume *volume = NULL;
+	uint32_t count = 0;
+
+	group->keeps_session = false;
+	LIST_FOREACH(volume, &group->volumes, link)
+	{
+		const bool is_in_scope =
+			scope == VX__IO_SCOPE__SCOPE_ALL || LIFE_MUTANT(V206_SHARED) ||
+			(scope == VX__IO_SCOPE__SCOPE_EXCLUSIVE && has_no_other_writer(volume));
+
+		volume->awaits_view = scope != VX__IO_SCOPE__SCOPE_NONE && is_in_scope &&
+				      !is_store(volume) && can_go_on(volume);
+		count += volume->awaits_view && volume->conf->upper_rid == 0;
+		group->keeps_session |= volume->awaits_view && volume->conf->linked != 0;
+	}
+	LIST_FOREACH(volume, &group->volumes, link)
+	{
+		volume->awaits_view |=
+			group->keeps_session && is_store(volume) && can_go_on(volume);
+		volume->awaits_view &= count > 0;
+	}
+	return count;
+}
+
+/* gather may be NULL. */
+static void group_stop(struct iod_group *group, struct gather *gather)
+{
+	struct volume *volume = NULL;
+
+	LIST_FOREACH(volume, &group->volumes, link)
+	{
+		sync_stop(volume);
+		if (volume->awaits_view) {
+			volume_await_view(volume, !has_no_other_writer(volume));
+		} else {
+			volume_hold(volume, VIO_HOLD_CLUSTER, gather);
+		}
+	}
+}
+
+uint32_t stop_shared_volumes(struct iod *iod, Vx__IoScope scope, struct gather *gather)
+{
+	struct iod_group *group = NULL;
+	uint32_t count = 0;
+
+	LIST_FOREACH(group, &iod->groups, link)
+	{
+		/* A load that is under way may bring another activation. */
+		const bool is_changing = ops_load_group(iod, group->dgid);
+
+		if (group->shared) {
+			count +=
+				group_choose(group, is_changing ? VX__IO_SCOPE__SCOPE_NONE : scope);
+		}
+	}
+	LIST_FOREACH(group, &iod->groups, link)
+	{
+		if (group->shared) {
+			group_stop(group, count == 0 ? gather : NULL);
+		}
+	}
+	/* The owner of a resync may be the lost node, and still copy. So its window stays. */
+	if (count == 0 || LIFE_MUTANT(V206_WINDOW)) {
+		sync_forget(iod);
+	}
+	instants_on_stop(iod);
+	return count;
+}
