@@ -206,6 +206,8 @@ void link_clustd(uint32_t node, const Vx__Ipc *msg);
 void clustd_init(void);
 void clustd_on_message(uint32_t node, const Vx__Ipc *msg); /* of vxiod */
 void clustd_lost(uint32_t node);
+/* The same, but in half of the runs the node writes on until it is fenced. */
+void clustd_cut_off(uint32_t node);
 void clustd_joins(uint32_t node); /* it is up, and wants to be a member */
 void clustd_leave(uint32_t nodes, bool abort); /* a bit set */
 void clustd_switch(uint32_t node);

@@ -5,6 +5,8 @@
  * decides, and each node hears of it at its own moment.
  *
  *   CLOSED -> STOP -> FENCE -> CONFIG -> RECOVER -> RESUME -> SETTLED      any loss: from the start
+ *
+ * In half of the runs the volume goes on while a node is fenced, and a second STOP follows (V206).
  */
 #include <stdlib.h>
 #include <string.h>
@@ -27,6 +29,7 @@ static struct {
 	uint32_t waits;	   /* nodes that have not answered it */
 	uint32_t members, fresh, joiners, master, wanted;
 	uint32_t unfenced; /* lost, and may still write */
+	bool io_runs;	   /* ... and so may the others */
 	uint32_t leaving, aborting;
 	uint32_t ran;	/* they reached the end of a view */
 	uint32_t hears; /* port v is up */
@@ -38,6 +41,7 @@ static struct {
 } c;
 
 static void step_next(void);
+static void round_begin(void *ctx, uint64_t arg);
 
 void clustd_init(void)
 {
@@ -97,6 +101,7 @@ static void step_say(uint32_t node, Vx__Step step, uint64_t serial)
 
 	run.step = step;
 	run.serial = serial;
+	run.io_scope = c.io_runs ? VX__IO_SCOPE__SCOPE_ALL : VX__IO_SCOPE__SCOPE_NONE;
 	msg.body_case = VX__IPC__BODY_STEP_RUN;
 	msg.step_run = &run;
 	link_clustd(node, &msg);
@@ -287,6 +292,11 @@ static void word_cast(uint32_t from, const uint8_t *data, size_t size)
 
 static void view_make(void)
 {
+	if (c.io_runs) {
+		c.io_runs = false;
+		round_begin(NULL, 0);
+		return;
+	}
 	c.joiners = 0;
 	for (uint32_t node = 1; node <= dsim.nodes; node++) {
 		if ((c.fresh & BIT(node)) != 0) {
@@ -486,12 +496,38 @@ static void node_is_fenced(void *ctx, uint64_t node)
 static void node_is_missed(void *ctx, uint64_t node)
 {
 	(void)ctx;
+	c.io_runs |= dsim.options.seed / 4 % 2 == 1 && clustd_is_settled();
 	member_leaves((uint32_t)node, VX__LEAVE_HOW__LEFT_LOST, false);
+}
+
+static void node_is_switched_off(void *ctx, uint64_t node)
+{
+	if (dsim.node[node].up) {
+		node_crash((uint32_t)node);
+	}
+	dsim_later(20 * DSIM_MS, 0, node_is_fenced, ctx, node);
+}
+
+void clustd_cut_off(uint32_t node)
+{
+	if (!dsim.node[node].up || !clustd_is_member(node) || !clustd_is_settled() || c.leaving != 0 ||
+	    c.unfenced != 0 || !configd_is_idle() || dsim.options.seed / 4 % 2 == 0) {
+		clustd_lost(node);
+		return;
+	}
+	dsim_trace(0, "node %u is cut off, and runs on", node);
+	c.unfenced |= BIT(node);
+	c.io_runs = true;
+	step_say(node, VX__STEP__STEP_STOP, 0);
+	node_is_missed(NULL, node);
+	dsim_later(dsim_delay(20 * DSIM_MS, 6 * DSIM_S), 0, node_is_switched_off, NULL, node);
 }
 
 void clustd_lost(uint32_t node)
 {
-	if (dsim.node[node].up) {
+	if (dsim.node[node].up && (c.unfenced & BIT(node)) != 0) {
+		node_crash(node); /* It was cut off before. */
+	} else if (dsim.node[node].up) {
 		node_crash(node);
 		c.unfenced |= BIT(node);
 		dsim_later(dsim_delay(10, 20 * DSIM_MS), 0, node_is_missed, NULL, node);

@@ -175,7 +175,7 @@ static void fault_do(const struct dsim_fault *fault)
 	dsim_trace(0, "---- %s, node %u", fault_name(fault->kind), fault->node);
 	switch (fault->kind) {
 	case FAULT_CRASH:
-		clustd_lost(fault->node);
+		(how % 3 == 0 ? clustd_lost : clustd_cut_off)(fault->node);
 		return;
 	case FAULT_CRASH_ALL:
 		fault_lose_all();

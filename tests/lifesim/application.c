@@ -13,6 +13,7 @@
 #include "tests/lifesim/cuts.h"
 #include "tests/lifesim/damage.h"
 #include "tests/lifesim/faults.h"
+#include "tests/lifesim/fencings.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
@@ -194,6 +195,7 @@ static int range_transfer(const struct access *range)
 			    volume->vol->name, range->first, range->count, error);
 	}
 	cuts_on_result(volume, began_us, error);
+	fencings_on_result(volume, began_us, error);
 	/* V11: a flush that has failed is not repeated. */
 	if (range->kind != IO_FLUSH && faults_since(1u << FAULT_outage, began_us) &&
 	    !faults_have_long_outage() && volume->present && generation == volume->generation) {

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The models of Corosync and Pacemaker. All hosts that are up share one ring: vxsim plays
- * partitions. */
+/* The models of Corosync and Pacemaker. One host can be isolated; vxsim plays all partitions. */
 #ifndef VX_TESTS_LIFESIM_CLUSTER_H
 #define VX_TESTS_LIFESIM_CLUSTER_H
 
@@ -11,11 +10,20 @@
 /* A host has booted, or has lost its power. */
 void corosync_on_power(const struct host *host);
 void corosync_drop(const struct process *process);
+/* The host gets a ring of its own, until it loses its power or is reunited. It keeps its disks. */
+void corosync_isolate(struct host *host);
+void corosync_reunite(void);
+bool corosync_is_isolated(const struct host *host);
 
 /* ---- pacemaker.c ---- */
 
 /* Pacemaker fences the host, unless it is doing so already. */
 void fencer_begin(struct host *host);
 bool fencer_is_pending(const struct host *host);
+/* No fencing succeeds while the fencer is broken. It gives up on a host that is back in the ring.
+ */
+void fencer_set_broken(bool is_broken);
+/* An administrator says that the host is off, whether it is or not. */
+void fencer_confirm(struct host *host);
 
 #endif

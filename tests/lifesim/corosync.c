@@ -51,6 +51,8 @@ static struct {
 	struct view_ring id;
 	unsigned int boots[HOSTS_MAX]; /* of each host in the ring; 0: it is not in it */
 	bool forming;		       /* A host was lost, and nothing is delivered. */
+	struct host *isolated;	       /* by the network; NULL: none is */
+	bool is_apart[HOSTS_MAX];      /* The host has a ring of its own. */
 	STAILQ_HEAD(, item) waiting;
 	struct corosync_cpg *member[HOSTS_MAX];
 	struct corosync_quorum *quorum[HOSTS_MAX];
@@ -63,12 +65,22 @@ static struct view_node node_of(const struct corosync_cpg *cpg)
 	return (struct view_node){ cpg->process->host->index + 1, (uint32_t)cpg->process->pid };
 }
 
-static struct notice notice_of_ring(void)
+static unsigned int index_of(const struct corosync_cpg *cpg)
+{
+	return cpg->process->host->index;
+}
+
+/* The ring of the host with that index. */
+static struct notice notice_of_ring(unsigned int index)
 {
 	struct notice notice = { .ring = ring.id };
 
 	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (ring.is_apart[i] != ring.is_apart[index]) {
+			continue;
+		}
 		if (ring.boots[i] != 0) {
+			notice.ring.rep = notice.ring.rep ?: i + 1;
 			notice.nodeid[notice.node_count++] = i + 1;
 		}
 		if (ring.member[i] != NULL) {
@@ -84,7 +96,10 @@ static void notice_deliver(void *ctx)
 	const struct corosync_cpg *cpg = notice->cpg;
 	const struct item *packet = notice->packet;
 
-	if (!cpg->destroyed && packet != NULL) {
+	if (packet != NULL && ring.forming && ring.isolated == cpg->process->host &&
+	    packet->sender != cpg) {
+		/* Delivery is not safe: the last packets of the others miss the isolated host. */
+	} else if (!cpg->destroyed && packet != NULL) {
 		struct view_node from = node_of(packet->sender);
 
 		cpg->ops->packet(cpg->ctx, from.nodeid, from.pid, packet->data, packet->length);
@@ -108,10 +123,10 @@ static void notice_send(struct corosync_cpg *cpg, const struct notice *notice)
 	world_later(cpg->last_us - world.now_us, cpg->process, notice_deliver, copy);
 }
 
-static void notice_send_all(const struct notice *notice)
+static void notice_send_all(const struct notice *notice, unsigned int from)
 {
 	for (unsigned int i = 0; i < world.host_count; i++) {
-		if (ring.member[i] != NULL) {
+		if (ring.member[i] != NULL && ring.is_apart[i] == ring.is_apart[from]) {
 			notice_send(ring.member[i], notice);
 		}
 	}
@@ -120,11 +135,11 @@ static void notice_send_all(const struct notice *notice)
 static void quorum_deliver(void *ctx)
 {
 	const struct corosync_quorum *quorum = ctx;
-	size_t votes = notice_of_ring().node_count;
+	const struct notice own = notice_of_ring(quorum->process->host->index);
 
 	if (ring.quorum[quorum->process->host->index] == quorum) {
-		quorum->ops->quorum(quorum->ctx, ring.id,
-				    world.host_count == 2 || 2 * votes > world.host_count);
+		quorum->ops->quorum(quorum->ctx, own.ring,
+				    world.host_count == 2 || 2 * own.node_count > world.host_count);
 	}
 }
 
@@ -132,24 +147,25 @@ static void quorum_deliver(void *ctx)
 
 static void item_order(const struct item *item)
 {
-	struct corosync_cpg **slot = &ring.member[item->sender->process->host->index];
-	struct notice notice = notice_of_ring();
+	const unsigned int from = index_of(item->sender);
+	struct corosync_cpg **slot = &ring.member[from];
+	struct notice notice = notice_of_ring(from);
 
 	if (item->kind == ITEM_JOIN) {
 		notice.member_count = 0;
 		notice_send(item->sender, &notice);
 		*slot = item->sender;
-		notice = notice_of_ring();
+		notice = notice_of_ring(from);
 	} else if (*slot != item->sender) {
 		return; /* The ring has lost its host. */
 	} else if (item->kind == ITEM_LEAVE) {
 		*slot = NULL;
-		notice = notice_of_ring();
+		notice = notice_of_ring(from);
 		notice.left[notice.left_count++] = node_of(item->sender);
 	} else {
 		notice.packet = item;
 	}
-	notice_send_all(&notice);
+	notice_send_all(&notice, from);
 }
 
 static void ring_order_waiting(void)
@@ -174,33 +190,64 @@ static void ring_submit(struct item item)
 	ring_order_waiting();
 }
 
+static bool notice_has(const struct notice *notice, struct view_node node)
+{
+	for (size_t i = 0; i < notice->member_count; i++) {
+		if (notice->member[i].nodeid == node.nodeid && notice->member[i].pid == node.pid) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Tells a member who has left its ring, or has joined it. */
+static void ring_tell_change(struct corosync_cpg *cpg, const struct notice *before)
+{
+	struct notice change = notice_of_ring(index_of(cpg));
+
+	change.ring_changing = true;
+	for (size_t i = before->member_count; i-- > 0;) {
+		if (!notice_has(&change, before->member[i])) {
+			change.left[change.left_count++] = before->member[i];
+		}
+	}
+	if (change.left_count > 0 || change.member_count != before->member_count) {
+		notice_send(cpg, &change);
+	}
+}
+
 static void ring_form(void *ctx)
 {
-	struct notice change = { .ring_changing = true };
+	struct notice before[HOSTS_MAX];
 
 	(void)ctx;
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		before[i] = notice_of_ring(i);
+	}
 	ring.forming = false;
 	ring.id = (struct view_ring){ .seq = ring.id.seq + 4 };
-	for (unsigned int i = world.host_count; i-- > 0;) {
+	for (unsigned int i = 0; i < world.host_count; i++) {
 		const struct host *host = &world.host[i];
 
-		if (ring.member[i] != NULL && (!host->up || host->boots != ring.boots[i])) {
-			change.left[change.left_count++] = node_of(ring.member[i]);
+		if (!host->up || host->boots != ring.boots[i]) {
 			ring.member[i] = NULL;
 		}
 		ring.boots[i] = host->up ? host->boots : 0;
-		ring.id.rep = host->up ? i + 1 : ring.id.rep;
+		ring.is_apart[i] = host == ring.isolated;
 	}
-
-	struct notice notice = notice_of_ring();
-
-	if (change.left_count > 0) {
-		memcpy(change.member, notice.member, sizeof(change.member));
-		change.member_count = notice.member_count;
-		notice_send_all(&change);
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (ring.member[i] != NULL) {
+			ring_tell_change(ring.member[i], &before[i]);
+		}
 	}
-	notice.member_count = 0;
-	notice_send_all(&notice);
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		struct notice notice = notice_of_ring(i);
+
+		notice.member_count = 0;
+		if (ring.member[i] != NULL) {
+			notice_send(ring.member[i], &notice);
+		}
+	}
 	for (unsigned int i = 0; i < world.host_count; i++) {
 		if (ring.quorum[i] != NULL) {
 			world_later(world_delay(100, 5 * MS), ring.quorum[i]->process,
@@ -210,13 +257,50 @@ static void ring_form(void *ctx)
 	ring_order_waiting();
 }
 
-void corosync_on_power(const struct host *host)
+static void ring_change(bool is_loss)
 {
 	if (!ring.forming) {
 		ring.forming = true;
-		world_later(host->up ? MS : TOKEN_US + random_below(FOR_DELAYS, TOKEN_US), NULL,
+		world_later(is_loss ? TOKEN_US + random_below(FOR_DELAYS, TOKEN_US) : MS, NULL,
 			    ring_form, NULL);
 	}
+}
+
+void corosync_on_power(const struct host *host)
+{
+	/* The others lost an isolated host long ago. */
+	if (host == ring.isolated && !host->up) {
+		ring.isolated = NULL;
+		if (ring.is_apart[host->index]) {
+			ring.member[host->index] = NULL;
+			ring.boots[host->index] = 0;
+			return;
+		}
+	}
+	ring_change(!host->up);
+}
+
+void corosync_isolate(struct host *host)
+{
+	world_trace("FAULT %s is isolated", host->node);
+	ring.isolated = host;
+	ring_change(true);
+	fencer_begin(host);
+}
+
+void corosync_reunite(void)
+{
+	while (ring.forming) {
+		thread_sleep(100 * MS);
+	}
+	world_trace("FAULT no host is isolated any more");
+	ring.isolated = NULL;
+	ring_change(false);
+}
+
+bool corosync_is_isolated(const struct host *host)
+{
+	return host == ring.isolated;
 }
 
 void corosync_drop(const struct process *process)

@@ -170,6 +170,7 @@ static int usage(FILE *out)
 	      "  --sites           always put the disks at two sites\n"
 	      "  --local           always put the disks inside the hosts, which export them\n"
 	      "  --ioship          always let a shared group ship its I/O\n"
+	      "  --fencings        always lose hosts whose fencing takes long\n"
 	      "  --coverage        fail if the seeds have tested too little\n"
 	      "  --counts FILE     add the counts to a file that several simulators share\n"
 	      "  --favour PATTERN  draw the actions that match this shell pattern more often\n"
@@ -207,6 +208,7 @@ static bool option_take(int letter, const char *value)
 	options.story.features |= letter == 'S' ? WITH_SITES : 0;
 	options.story.features |= letter == 'L' ? WITH_LOCAL | WITH_SHARED : 0;
 	options.story.features |= letter == 'I' ? WITH_IOSHIP | WITH_SHARED : 0;
+	options.story.features |= letter == 'F' ? WITH_FENCINGS : 0;
 	options.goes_backwards |= letter == 'b';
 	options.keeps_going |= letter == 'g';
 	options.needs_coverage |= letter == 'c';
@@ -217,31 +219,19 @@ static bool option_take(int letter, const char *value)
 }
 
 static const struct option longs[] = {
-	{ "seed", required_argument, NULL, '1' },
-	{ "seeds", required_argument, NULL, 's' },
-	{ "seconds", required_argument, NULL, 'T' },
-	{ "first", required_argument, NULL, 'f' },
-	{ "jobs", required_argument, NULL, 'j' },
-	{ "faults", required_argument, NULL, 'k' },
-	{ "favour", required_argument, NULL, 'a' },
-	{ "mutant", required_argument, NULL, 'm' },
-	{ "trace", no_argument, NULL, 't' },
-	{ "keep-going", no_argument, NULL, 'g' },
-	{ "coverage", no_argument, NULL, 'c' },
-	{ "repairs", no_argument, NULL, 'P' },
-	{ "moves", no_argument, NULL, 'o' },
-	{ "relayout", no_argument, NULL, 'Y' },
-	{ "sites", no_argument, NULL, 'S' },
-	{ "verbs", no_argument, NULL, 'v' },
-	{ "help", no_argument, NULL, 'h' },
-	{ "mutants", no_argument, NULL, 'M' },
-	{ "script", required_argument, NULL, 'x' },
-	{ "shrink", no_argument, NULL, 'r' },
-	{ "counts", required_argument, NULL, 'C' },
-	{ "local", no_argument, NULL, 'L' },
-	{ "ioship", no_argument, NULL, 'I' },
-	{ "backwards", no_argument, NULL, 'b' },
-	{ NULL, 0, NULL, 0 },
+	{ "seed", required_argument, NULL, '1' },    { "seeds", required_argument, NULL, 's' },
+	{ "seconds", required_argument, NULL, 'T' }, { "first", required_argument, NULL, 'f' },
+	{ "jobs", required_argument, NULL, 'j' },    { "faults", required_argument, NULL, 'k' },
+	{ "favour", required_argument, NULL, 'a' },  { "mutant", required_argument, NULL, 'm' },
+	{ "trace", no_argument, NULL, 't' },	     { "keep-going", no_argument, NULL, 'g' },
+	{ "coverage", no_argument, NULL, 'c' },	     { "repairs", no_argument, NULL, 'P' },
+	{ "moves", no_argument, NULL, 'o' },	     { "relayout", no_argument, NULL, 'Y' },
+	{ "sites", no_argument, NULL, 'S' },	     { "verbs", no_argument, NULL, 'v' },
+	{ "help", no_argument, NULL, 'h' },	     { "mutants", no_argument, NULL, 'M' },
+	{ "script", required_argument, NULL, 'x' },  { "shrink", no_argument, NULL, 'r' },
+	{ "counts", required_argument, NULL, 'C' },  { "local", no_argument, NULL, 'L' },
+	{ "ioship", no_argument, NULL, 'I' },	     { "fencings", no_argument, NULL, 'F' },
+	{ "backwards", no_argument, NULL, 'b' },     { NULL, 0, NULL, 0 },
 };
 
 int main(int argc, char **argv)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The interfaces of agent/pacemaker/, with a fencer that always succeeds. */
+/* The interfaces of agent/pacemaker/, with a fencer that succeeds unless a script breaks it. */
 #include "agent/pacemaker/pacemaker.h"
 
 #include <stdlib.h>
@@ -9,6 +9,7 @@
 #include "base/timeouts.h"
 #include "tests/lifesim/cluster.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/player.h"
 
 struct fence {
 	struct process *process;
@@ -25,7 +26,7 @@ struct pacemaker {
 };
 
 static struct fence *fencers[HOSTS_MAX];
-static bool pending[HOSTS_MAX];
+static bool pending[HOSTS_MAX], was_cut_off[HOSTS_MAX], is_broken;
 
 /* ---- fencing ---- */
 
@@ -38,24 +39,45 @@ static void fencer_report(void *ctx)
 	}
 }
 
+void fencer_confirm(struct host *host)
+{
+	world_trace("%s is fenced", host->node);
+	pending[host->index] = false;
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (fencers[i] != NULL && !corosync_is_isolated(&world.host[i])) {
+			world_later(1, fencers[i]->process, fencer_report, host);
+		}
+	}
+}
+
 static void fencer_finish(void *ctx)
 {
 	struct host *host = ctx;
 
-	host_crash(host, SECONDS);
-	world_trace("%s is fenced", host->node);
-	pending[host->index] = false;
-	for (unsigned int i = 0; i < world.host_count; i++) {
-		if (fencers[i] != NULL) {
-			world_later(1, fencers[i]->process, fencer_report, host);
-		}
+	if (!pending[host->index]) {
+		return;
 	}
+	if (was_cut_off[host->index] && host->up && !corosync_is_isolated(host) && is_broken) {
+		world_trace("the fencing of %s has failed", host->node);
+		pending[host->index] = false;
+	} else if (is_broken) {
+		world_later(SECONDS, NULL, fencer_finish, host);
+	} else {
+		host_crash(host, SECONDS);
+		fencer_confirm(host);
+	}
+}
+
+void fencer_set_broken(bool broken)
+{
+	is_broken = broken;
 }
 
 void fencer_begin(struct host *host)
 {
 	if (!pending[host->index]) {
 		pending[host->index] = true;
+		was_cut_off[host->index] = corosync_is_isolated(host);
 		world_later(world_delay(2500 * MS, 6 * SECONDS), NULL, fencer_finish, host);
 	}
 }
@@ -119,7 +141,7 @@ void fence_cancel(struct fence *fence)
 bool fence_uses_reservations(const struct fence *fence)
 {
 	(void)fence;
-	return false;
+	return player_has(WITH_RESERVATIONS);
 }
 
 /* ---- Pacemaker's tools ---- */
@@ -143,7 +165,9 @@ int pacemaker_terminate(struct pacemaker *pacemaker, const char *node)
 {
 	(void)pacemaker;
 	for (unsigned int i = 0; i < world.host_count; i++) {
-		if (strcmp(world.host[i].node, node) == 0) {
+		/* An isolated host has no quorum, or loses the race. */
+		if (strcmp(world.host[i].node, node) == 0 &&
+		    !corosync_is_isolated(world.running->host)) {
 			fencer_begin(&world.host[i]);
 		}
 	}

@@ -12,7 +12,8 @@
 
 /* The bits follow the order of the words. */
 #define FEATURE_WORDS \
-	"shared takeover sites relayout repairs moves holes-ignored handovers local ioship"
+	"shared takeover sites relayout repairs moves holes-ignored handovers local ioship " \
+	"reservations fencings"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,
@@ -24,6 +25,8 @@ enum script_feature {
 	WITH_HANDOVERS = 1 << 7,
 	WITH_LOCAL = 1 << 8,
 	WITH_IOSHIP = 1 << 9,
+	WITH_RESERVATIONS = 1 << 10,
+	WITH_FENCINGS = 1 << 11,
 };
 
 #define HOST_WORDS "a b c master slave"

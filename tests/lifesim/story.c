@@ -355,6 +355,8 @@ static void draw_turn(const char *node)
 		     script_words(DURING_WORDS, 1u << below(DURING_COUNT)), choices());
 	} else if (is_calm && draw_fault_take_due(FAULT_decay)) {
 		play("decay %s %s choices=%u", node, volume->vol->name, choices());
+	} else if (is_calm && player_has(WITH_FENCINGS) && chance(20)) {
+		play("lose %s choices=%u", node_any(), choices());
 	} else if (is_calm && player_has(WITH_MOVES) && chance(10)) {
 		draw_split(node, volume->vol->name);
 	} else if (is_calm && player_has(WITH_LOCAL) && (story.kinds & 1u << FAULT_link) != 0 &&
@@ -428,14 +430,15 @@ static uint32_t draw_kinds(uint32_t allowed)
 /* The features of a SAN exclude local disks. */
 static uint64_t draw_head_features(uint64_t forced)
 {
-	const uint64_t of_san = WITH_SITES | WITH_MOVES | WITH_REPAIRS | WITH_IOSHIP;
+	const uint64_t of_san =
+		WITH_SITES | WITH_MOVES | WITH_REPAIRS | WITH_IOSHIP | WITH_FENCINGS;
 	uint64_t features = forced | (chance(25) ? WITH_RELAYOUT : 0);
 
 	if ((chance(25) && (forced & of_san) == 0) || (forced & WITH_LOCAL) != 0) {
 		return (features & ~of_san) | WITH_LOCAL | WITH_SHARED;
 	}
 	features |= chance(13) ? WITH_IOSHIP | WITH_SHARED : 0;
-	features |= chance(42) ? WITH_SHARED : 0;
+	features |= chance(42) || (forced & WITH_FENCINGS) != 0 ? WITH_SHARED : 0;
 	features |= chance(27) ? WITH_SITES : 0;
 	features |= chance(33) ? WITH_REPAIRS : 0;
 	features |= chance(37) ? WITH_MOVES : 0;
@@ -475,4 +478,13 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	head->first_delays = head->last_delays = head->applications = seed;
 	snprintf(head->conf, sizeof(head->conf), "%s\n",
 		 story.opens_with_moves ? "hot_relocation = no" : "relocation_delay_s = 20");
+	if (seed % 4 == 3 && !is_local && (head->features & WITH_SHARED) != 0) {
+		head->features |= WITH_FENCINGS;
+	}
+	if ((head->features & WITH_FENCINGS) != 0) {
+		text_append(head->conf, sizeof(head->conf), "io_while_fencing = %s\n",
+			    seed % 11 == 0  ? "none"
+			    : seed % 3 == 0 ? "exclusive"
+					    : "all");
+	}
 }

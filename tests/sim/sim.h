@@ -33,7 +33,7 @@
 #define SIM_CLIENTS 8
 /* The simulated programs negotiate among more versions than exist (R21). */
 #define SIM_PROTOCOL_MIN VX_PROTOCOL_MIN
-#define SIM_PROTOCOL_MAX (VX_PROTOCOL_MIN + 3)
+#define SIM_PROTOCOL_MAX VX_PROTOCOL_MAX
 #define SIM_IPC_US 30	      /* always the same: a connection keeps its order */
 #define SIM_MS UINT64_C(1000) /* time is in microseconds */
 #define SIM_S UINT64_C(1000000)
@@ -162,6 +162,8 @@ struct sim_work {
 	enum view_event_type event;
 	int step;
 	bool wait_iod, wait_configd, prestop;
+	enum view_io io; /* of a stop: what may go on (R38) */
+	bool io_runs;
 	uint32_t master; /* of a prestop: a switch (R19) */
 	int error;
 	uint64_t max_epoch;
@@ -175,6 +177,7 @@ struct sim_work {
 #define SIM_WORKS 12
 
 struct sim_clustd {
+	enum view_io io; /* of the last stop (R38) */
 	uint64_t storing_until; /* its epoch on its disk */
 	struct view_core *core;
 	uint32_t pid;
@@ -509,6 +512,7 @@ void clustd_ack(struct sim *sim, uint32_t node, bool from_iod, uint64_t serial, 
 /* found: what a survey found; serial is its token. */
 void clustd_ack_survey(struct sim *sim, uint32_t node, const struct sim_disk_task *found,
 		       int error);
+void clustd_ack_running(struct sim *sim, uint32_t node, uint64_t serial);
 void clustd_progress(struct sim *sim, uint32_t node, uint64_t serial);
 void clustd_client_up(struct sim *sim, uint32_t node, bool iod);
 void clustd_client_down(struct sim *sim, uint32_t node, bool iod);
@@ -522,6 +526,8 @@ void clustd_setmaster(struct sim *sim, uint32_t node, uint32_t master);
 
 /* ---- sim_iod.c ---- */
 void iod_boot(struct sim *sim, uint32_t node);
+/* V206: returns true if a stop with that scope leaves the gate open. */
+bool iod_goes_on(const struct sim *sim, uint32_t node, enum view_io io);
 void iod_step(struct sim *sim, uint32_t node, int step, uint64_t serial);
 void iod_clustd_lost(struct sim *sim, uint32_t node);
 void iod_view(struct sim *sim, uint32_t node, const struct view *view);

@@ -33,6 +33,9 @@
  *   I29  no torn write damages what a copy held before (D8; sim_disk.c)
  *   I30  a change is applied when the ACK of each member with a vxconfigd was delivered (T5)
  *   I31  no survey makes a member that was never fenced take itself for fenced (R28; sim_survey.c)
+ *   I32  no node takes a view while its gate is open (R38)
+ *   I33  I/O goes on in a closed view only with quorum and protocol 27, and all of it only while
+ *        each lost member is outside the ring (R38)
  *   (I7 is a promise of Corosync, and I8 is about keys, of which there are none)
  *   LIVE after the last fault all nodes become members that run, and all answers are known
  *        (R3, R9, R11, R14, R19, R22, T17)
@@ -318,6 +321,32 @@ void check_quiet(struct sim *sim, uint32_t node, const char *word)
 	}
 }
 
+void check_stopped(struct sim *sim, uint32_t node)
+{
+	if (sim->node[node].iod.gate) {
+		sim_fail(sim, "I32 node %u takes a new view while its I/O runs", node);
+	}
+}
+
+void check_scope(struct sim *sim, uint32_t node)
+{
+	const struct sim_clustd *clustd = &sim->node[node].clustd;
+	const struct view *view = view_current(clustd->core);
+
+	if (clustd->io != VIEW_IO_NONE && (view == NULL || view->protocol < VX_PROTOCOL_FENCING_IO)) {
+		sim_fail(sim, "I33 node %u lets I/O go on in a view of an older protocol", node);
+	}
+}
+
+/* Returns true if the last stop has left the gate open, and no other is on its way. */
+static bool runs_in_closed_view(const struct sim *sim, uint32_t node, enum view_io io)
+{
+	const struct sim_clustd *clustd = &sim->node[node].clustd;
+
+	return view_state(clustd->core) == VS_MEMBER && !view_is_open(clustd->core) &&
+	       clustd->io >= io && sim->node[node].iod.gate && iod_goes_on(sim, node, clustd->io);
+}
+
 /* R15: who knows that it has no quorum does not run. */
 void check_no_quorum(struct sim *sim, uint32_t node)
 {
@@ -325,6 +354,9 @@ void check_no_quorum(struct sim *sim, uint32_t node)
 
 	if (view_state(core) == VS_MEMBER && !view_is_quorate(core) && view_is_open(core)) {
 		sim_fail(sim, "I14 node %u has no quorum, and its view is open", node);
+	}
+	if (!view_is_quorate(core) && runs_in_closed_view(sim, node, VIEW_IO_EXCLUSIVE)) {
+		sim_fail(sim, "I33 node %u has no quorum, and its I/O goes on", node);
 	}
 }
 
@@ -371,6 +403,15 @@ void check_ring(struct sim *sim, uint32_t node, uint32_t members)
 			sim_fail(sim, "I24 node %u keeps a view open with node %u, which is gone",
 				 node, view->member[i].nodeid);
 		}
+	}
+
+	bool is_complete = view != NULL;
+
+	for (size_t i = 0; is_complete && i < view->member_count; i++) {
+		is_complete = (members >> view->member[i].nodeid & 1) != 0;
+	}
+	if (is_complete && runs_in_closed_view(sim, node, VIEW_IO_ALL)) {
+		sim_fail(sim, "I33 all I/O of node %u goes on, and the lost member is in the ring", node);
 	}
 }
 

@@ -17,6 +17,8 @@ void check_lost(struct sim *sim, uint32_t node, uint8_t txn, uint64_t began);
 void check_disk_write(struct sim *sim, uint32_t node, uint32_t group, uint64_t epoch);
 void check_claim(struct sim *sim, uint32_t node, uint64_t before, uint64_t after);
 void check_quiet(struct sim *sim, uint32_t node, const char *word);
+void check_stopped(struct sim *sim, uint32_t node);
+void check_scope(struct sim *sim, uint32_t node);
 void check_no_quorum(struct sim *sim, uint32_t node);
 void check_processes(struct sim *sim, uint32_t node, const struct view_node *here, size_t count);
 void check_ring(struct sim *sim, uint32_t node, uint32_t members);

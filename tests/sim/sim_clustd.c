@@ -134,7 +134,7 @@ static void client_down_arrives(struct sim *sim, uint32_t node, uint64_t iod, vo
 		clustd->iod_settling = true; /* vxiod --settle waits for the rest of its I/O */
 		sim_later(sim, (quiet > sim->now ? quiet - sim->now : 0) + 5 * SIM_MS, PROC_CLUSTD,
 			  node, iod_settled, 0, NULL);
-		clustd_ask_view(sim, node, "vxiod was lost"); /* R16 */
+		clustd_event(sim, node, &(struct view_event){ .type = VE_RECONF, .error = -VX_E_NODAEMON }); /* R16 */
 	}
 }
 
@@ -272,7 +272,8 @@ static void clustd_effect(struct sim *sim, uint32_t node, struct view_effect *ef
 
 	switch (effect->type) {
 	case FX_SEND:
-		if (effect->u.packet->type == VP_HELLO || effect->u.packet->type == VP_LEAVE) {
+		if ((effect->u.packet->type == VP_HELLO && !effect->u.packet->io_runs) ||
+		    effect->u.packet->type == VP_LEAVE) {
 			check_quiet(sim, node, view_packet_name(effect->u.packet->type));
 		} else if (effect->u.packet->type == VP_RSTART) {
 			check_rstart(sim, node);
@@ -290,6 +291,8 @@ static void clustd_effect(struct sim *sim, uint32_t node, struct view_effect *ef
 		net_send(sim, node, msg);
 		return;
 	case FX_STOP:
+		clustd->io = effect->u.io;
+		check_scope(sim, node);
 		clustd_work_start(sim, node, VE_STOPPED, STEP_STOP, effect->token, true, true,
 				  NULL);
 		return;
@@ -315,6 +318,7 @@ static void clustd_effect(struct sim *sim, uint32_t node, struct view_effect *ef
 				  NULL);
 		return;
 	case FX_STORE:
+		check_stopped(sim, node);
 		fx_store(sim, node, effect);
 		return;
 	case FX_INSTALL:

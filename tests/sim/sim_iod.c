@@ -154,6 +154,14 @@ void iod_first_use(struct sim *sim, const struct view *view)
 	}
 }
 
+/* The nodes of a run have different settings and volumes. */
+bool iod_goes_on(const struct sim *sim, uint32_t node, enum view_io io)
+{
+	const uint64_t needed = VIEW_IO_EXCLUSIVE + (sim->options.seed / 4 + node) % 3;
+
+	return io >= needed && sim->node[node].iod.gate && sim->node[node].iod.loaded;
+}
+
 void iod_step(struct sim *sim, uint32_t node, int step, uint64_t serial)
 {
 	struct sim_iod *iod = &sim->node[node].iod;

@@ -14,6 +14,7 @@ void clustd_work_end(struct sim *sim, uint32_t node, struct sim_work *work)
 				    .token = ended.token,
 				    .error = ended.error,
 				    .equal = ended.event == VE_LEFT && sim->node[node].iod.equal,
+				    .io_runs = ended.io_runs,
 				    .max_epoch = ended.max_epoch,
 				    .durable = ended.durable,
 				    .durable_count = ended.durable_count,
@@ -81,7 +82,14 @@ static void work_on_stall(struct sim *sim, uint32_t node, uint64_t serial, void 
 
 static void iod_gets_step(struct sim *sim, uint32_t node, uint64_t serial, void *ptr)
 {
-	iod_step(sim, node, ((const struct sim_work *)ptr)->step, serial);
+	const struct sim_work *work = ptr;
+
+	if (!iod_goes_on(sim, node, work->io)) {
+		iod_step(sim, node, work->step, serial);
+		return;
+	}
+	TRACE(sim, node, "its I/O goes on");
+	clustd_ack_running(sim, node, serial);
 }
 
 static void configd_gets_step(struct sim *sim, uint32_t node, uint64_t arg, void *ptr)
@@ -131,6 +139,7 @@ void clustd_work_start(struct sim *sim, uint32_t node, enum view_event_type even
 	work->event = event;
 	work->step = step;
 	work->prestop = event == VE_PRESTOPPED;
+	work->io = event == VE_STOPPED ? clustd->io : VIEW_IO_NONE;
 	work->alive = sim->now;
 	if (view != NULL) {
 		work->view = sim_alloc(sim, sizeof(*view));
@@ -179,7 +188,7 @@ static struct sim_work *work_of(struct sim *sim, uint32_t node, uint64_t serial)
 
 struct ack {
 	uint64_t serial;
-	bool from_iod, progress;
+	bool from_iod, progress, io_runs;
 	int error;
 	uint64_t max_epoch;
 	struct view_member durable[VX_NODES_MAX];
@@ -210,6 +219,7 @@ static void ack_arrives(struct sim *sim, uint32_t node, uint64_t arg, void *ptr)
 		work->durable_count = ack->durable_count;
 	}
 	work->open_claims = ack->open_claims;
+	work->io_runs |= ack->io_runs;
 	if (work->event == VE_LEFT && ack->from_iod && work->error == 0) {
 		const struct view_event let_go = { .type = VE_LET_GO, .token = work->token };
 
@@ -236,6 +246,13 @@ static void ack_send(struct sim *sim, uint32_t node, const struct ack *ack)
 void clustd_ack(struct sim *sim, uint32_t node, bool from_iod, uint64_t serial, int error)
 {
 	const struct ack ack = { .serial = serial, .from_iod = from_iod, .error = error };
+
+	ack_send(sim, node, &ack);
+}
+
+void clustd_ack_running(struct sim *sim, uint32_t node, uint64_t serial)
+{
+	const struct ack ack = { .serial = serial, .from_iod = true, .io_runs = true };
 
 	ack_send(sim, node, &ack);
 }

@@ -1,0 +1,317 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The steps that lose a host and delay its fencing, and what must hold meanwhile. */
+#include "tests/lifesim/fencings.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "base/limits.h"
+#include "tests/lifesim/admin.h"
+#include "tests/lifesim/application.h"
+#include "tests/lifesim/cluster.h"
+#include "tests/lifesim/damage.h"
+#include "tests/lifesim/faults.h"
+#include "tests/lifesim/front.h"
+#include "tests/lifesim/host.h"
+#include "tests/lifesim/player.h"
+#include "tests/lifesim/san.h"
+#include "tests/lifesim/tally.h"
+
+#define VOLUMES_MAX 8
+#define NOTICE_US (3 * SECONDS) /* By then Corosync has reported the loss. */
+#define STABLE_READS 6
+
+enum trouble { TROUBLE_NONE, TROUBLE_DISK, TROUBLE_OUTAGE, TROUBLE_HOST, TROUBLE_COUNT };
+
+static struct trial {
+	struct model_volume *volume[VOLUMES_MAX]; /* that all hosts could write before the loss */
+	size_t count;
+	struct host *lost,
+		*holder; /* The holder has opened the first volume exclusively, or is NULL. */
+	bool is_split, is_idle;
+	unsigned int failed_disks;
+	uint64_t began_us; /* 0: no step runs */
+} trial;
+
+/* ---- single steps ---- */
+
+static void note_loss(void)
+{
+	faults_note(FAULT_crash);
+	faults.begun++;
+	faults.changed_us = world.now_us;
+}
+
+void fencings_play_isolate(const struct step *step)
+{
+	note_loss();
+	corosync_isolate(step_host(step));
+}
+
+void fencings_play_reunite(const struct step *step)
+{
+	(void)step;
+	note_loss();
+	corosync_reunite();
+}
+
+void fencings_play_break(const struct step *step)
+{
+	(void)step;
+	fencer_set_broken(true);
+}
+
+void fencings_play_repair(const struct step *step)
+{
+	(void)step;
+	fencer_set_broken(false);
+}
+
+void fencings_play_confirm(const struct step *step)
+{
+	fencer_confirm(step_host(step));
+}
+
+/* ---- STABLE ---- */
+
+struct probe {
+	struct model_volume *volume;
+	uint64_t block;
+	uint8_t data[VX_BLOCK];
+};
+
+static int probe_main(void *ctx)
+{
+	struct probe *probe = ctx;
+	const struct front_io io = { .vol_rid = probe->volume->vol->rid,
+				     .kind = IO_READ,
+				     .offset = probe->block * VX_BLOCK,
+				     .length = VX_BLOCK,
+				     .data = probe->data };
+
+	return front_transfer(&io);
+}
+
+/* The first read of a script sets what all later ones must return. */
+void fencings_play_stable(const struct step *step)
+{
+	static const struct probe *first;
+
+	for (unsigned int i = 0; i < STABLE_READS; i++) {
+		struct probe *probe = world_alloc(sizeof(*probe));
+
+		probe->volume = model_named(step->volume);
+		probe->block = step->first;
+
+		struct process *process =
+			process_start(step_host(step), "probe", probe_main, probe);
+
+		if (!process_wait(process, 10 * SECONDS) || process->status != 0) {
+			world_fail("EXPECT %s cannot be read", step->volume);
+		}
+		first = first ?: probe;
+		if (memcmp(first->data, probe->data, VX_BLOCK) != 0) {
+			world_fail("STABLE a block of %s changes without a write", step->volume);
+		}
+	}
+}
+
+/* ---- the step "lose" ---- */
+
+static bool setting_is(const char *word)
+{
+	return strncmp(player_setting("io_while_fencing") ?: "exclusive", word, strlen(word)) == 0;
+}
+
+/* Returns NULL if no block is free. */
+static struct process *io_begin(struct host *host, struct model_volume *volume, enum io_kind kind)
+{
+	for (uint32_t i = 0; i < volume->blocks && volume->present; i++) {
+		const uint32_t block = (uint32_t)random_below(FOR_APPLICATIONS, volume->blocks);
+
+		if (volume->block[block].user == NULL) {
+			return application_begin(host, volume, kind, block, 1);
+		}
+	}
+	return NULL;
+}
+
+static bool write_ends(struct host *host, struct model_volume *volume)
+{
+	struct process *process = io_begin(host, volume, IO_WRITE);
+
+	return process != NULL && process_wait(process, SECONDS) && process->status == 0;
+}
+
+static bool trial_prepare(void)
+{
+	bool is_sound = model.config != NULL && model.config->dg->shared && faults.pending == 0 &&
+			faults_are_calm() && !faults_had(FAULT_writes) &&
+			faults_are_absent_since(world.now_us - MS);
+
+	for (unsigned int i = 0; is_sound && i < world.host_count; i++) {
+		is_sound = host_is_member(&world.host[i]);
+	}
+	trial = (struct trial){ .is_idle = true };
+	for (size_t i = 0; is_sound && i < model.count && trial.count < VOLUMES_MAX; i++) {
+		struct model_volume *volume = model.volume[i];
+		bool is_usable = volume->present && volume->blocks > 0 && !volume->vol->exclusive &&
+				 volume->vol->store == NULL && volume->vol->link == NULL;
+
+		for (unsigned int k = 0; is_usable && k < world.host_count; k++) {
+			is_usable = write_ends(&world.host[k], volume);
+		}
+		if (is_usable) {
+			trial.volume[trial.count++] = volume;
+		}
+	}
+	return trial.count > 0;
+}
+
+static void trial_hold(struct host *host)
+{
+	const char *name = trial.volume[0]->vol->name;
+
+	if (shell_run(host, "vxvol -g data set exclusive=on %s", name) == 0) {
+		trial.holder = host;
+		for (int tries = 0; tries < 10 && !front_hold(host, name); tries++) {
+			thread_sleep(100 * MS);
+		}
+	}
+}
+
+/* A resync or a relayout may suspend a volume, or keep writes out of its window. */
+static bool group_is_idle(struct host *host)
+{
+	struct shell_job *job = shell_start(host, "vxtask list");
+
+	return shell_wait(job, RETURN_LIMIT_US) == 0 && strstr(job->output, "data") == NULL &&
+	       strchr(job->output, '%') == NULL;
+}
+
+static bool host_has_quorum(const struct host *host)
+{
+	return host->up && (host != trial.lost || world.host_count == 2);
+}
+
+static bool may_go_on(const struct host *host, size_t index)
+{
+	if (!host_has_quorum(host) || setting_is("none")) {
+		return false;
+	}
+	return index == 0 && trial.holder != NULL ? host == trial.holder : setting_is("all");
+}
+
+static void check_waiting_hosts(void)
+{
+	for (size_t i = 0; i < trial.count * world.host_count; i++) {
+		struct host *host = &world.host[i % world.host_count];
+		const size_t index = i / world.host_count;
+		struct model_volume *volume = trial.volume[index];
+
+		if (!may_go_on(host, index)) {
+			if (evaluates(FROZEN, host->up) && write_ends(host, volume)) {
+				world_fail("FROZEN %s writes %s during the fencing", host->node,
+					   volume->vol->name);
+			}
+		} else if (evaluates(GO_ON, trial.is_idle && volume->vol->linked == 0 &&
+						    volume->vol->relayout == NULL) &&
+			   !write_ends(host, volume)) {
+			world_fail("GO_ON a write of %s to %s waits for the fencing", host->node,
+				   volume->vol->name);
+		}
+	}
+}
+
+/* The applications in the background pause on a host as soon as one of their requests waits. */
+static void trial_load(uint64_t for_us)
+{
+	const uint64_t until_us = world.now_us + for_us;
+
+	for (int i = 0; i < 12; i++) {
+		struct host *host = host_any(FOR_APPLICATIONS);
+		const size_t index = random_below(FOR_APPLICATIONS, trial.count);
+
+		if (host != NULL && may_go_on(host, index)) {
+			(void)io_begin(host, trial.volume[index], i % 3 == 0 ? IO_READ : IO_WRITE);
+		}
+		thread_sleep(random_below(FOR_APPLICATIONS, for_us / 12));
+	}
+	thread_sleep(until_us > world.now_us ? until_us - world.now_us : 0);
+}
+
+void fencings_on_result(const struct model_volume *volume, uint64_t began_us, int error)
+{
+	for (size_t i = 0; trial.began_us != 0 && i < trial.count; i++) {
+		const bool is_harmed = (damage_family_disks(volume->records, volume->vol) &
+					trial.failed_disks) != 0;
+
+		if (trial.volume[i] == volume && began_us >= trial.began_us && error == -EIO &&
+		    !is_harmed) {
+			world_fail("GO_ON the I/O of %s fails on %s during a fencing",
+				   volume->vol->name, world.running->host->node);
+		}
+	}
+}
+
+static void trial_add_trouble(enum trouble trouble, uint64_t for_us)
+{
+	const unsigned int disk = (unsigned int)random_below(FOR_CHOICES, san.disk_count);
+	struct host *second = &world.host[(trial.lost->index + 1) % world.host_count];
+
+	if (trouble == TROUBLE_DISK) {
+		trial.failed_disks = 1u << disk;
+		faults_cut_disk(&san.disk[disk], for_us);
+	} else if (trouble == TROUBLE_OUTAGE) {
+		trial.failed_disks = UINT32_MAX;
+		for (unsigned int i = 0; i < san.disk_count; i++) {
+			faults_cut_disk(&san.disk[i], for_us / 4);
+		}
+	} else if (trouble == TROUBLE_HOST) {
+		world_trace("FAULT %s loses its power too", second->node);
+		host_crash(second, SECONDS);
+	}
+}
+
+void fencings_play_lose(const struct step *step)
+{
+	if (!trial_prepare()) {
+		return;
+	}
+
+	const uint64_t wait_us = random_skewed(FOR_CHOICES, 2 * SECONDS, 200 * SECONDS);
+	struct host *holder = &world.host[random_below(FOR_CHOICES, world.host_count)];
+
+	if (random_chance(FOR_CHOICES, setting_is("all") ? 30 : 90)) {
+		trial_hold(holder);
+	}
+	trial.lost = step_host(step);
+	trial.is_split = random_chance(FOR_CHOICES, 60);
+	trial.is_idle = group_is_idle(holder);
+	trial.began_us = world.now_us;
+	note_loss();
+	fencer_set_broken(true);
+	if (trial.is_split) {
+		corosync_isolate(trial.lost);
+	} else {
+		world_trace("FAULT %s loses its power", trial.lost->node);
+		host_crash(trial.lost, SECONDS);
+	}
+	trial_load(NOTICE_US);
+	check_waiting_hosts();
+	trial_add_trouble(random_below(FOR_CHOICES, TROUBLE_COUNT), wait_us * 2);
+	trial_load(wait_us);
+	trial.began_us = 0;
+	if (trial.is_split && random_chance(FOR_CHOICES, 40)) {
+		corosync_reunite();
+		thread_sleep(NOTICE_US);
+	}
+	fencer_set_broken(false);
+	thread_sleep(10 * SECONDS);
+	note_loss();
+	if (trial.holder != NULL) {
+		(void)front_release(holder);
+		(void)shell_run(host_any(FOR_CHOICES) ?: holder,
+				"vxvol -g data set exclusive=off %s", trial.volume[0]->vol->name);
+	}
+}
