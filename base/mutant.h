@@ -434,7 +434,6 @@
 	X(V206_SOURCE, "during a fencing, a shared volume is read from its source") \
 	X(V207_EXPIRE, "no wait of a request expires during a fencing") \
 	X(V208_SESSION, "a snapshot's coordinator goes on during a fencing") \
-	X(V208_REPORT, "no snapshot is given up for what happens during a fencing") \
 	X(V62_SNAPSHOT, "a snapshot waits for space in a full pool as a mirror does") \
 	X(T6_SLOW, "a new log on slow disks gets more time, and no view is requested") \
 	X(T6_ONCE, "a log that was too slow even then is not tried again") \

@@ -34,8 +34,7 @@ void coordinator_report(struct store *store, Vx__InstantNeed need, struct instan
 	Vx__IodInstant event = VX__IOD_INSTANT__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 
-	if ((*reported_ms != 0 && clock_ms() - *reported_ms < pause_ms) ||
-	    (store->instant->awaits_view && !LIFE_MUTANT(V208_REPORT))) {
+	if (*reported_ms != 0 && clock_ms() - *reported_ms < pause_ms) {
 		return;
 	}
 	*reported_ms = clock_ms();

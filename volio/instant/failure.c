@@ -176,9 +176,6 @@ int failure_on_step(struct instant *instant, const struct cow_step *step, uint64
 {
 	const struct cow_link *link = step->link;
 
-	if (instant->awaits_view && !LIFE_MUTANT(V208_REPORT)) {
-		return -EAGAIN; /* The next view's session tries again. */
-	}
 	/* Each origin gets its own probe, so one that keeps failing delays no other. */
 	if (!link->is_probed &&
 	    (instant->failure == FAILURE_NONE || instant->failure == FAILURE_GIVEN_UP)) {
