@@ -149,9 +149,10 @@ bench: build stage ## measure the data path and the cluster beside their peers
 	$(Q)tests/bench/bench
 	$(Q)tests/bench/links
 
-bench-san: build stage ## measure large volumes, a large disk group, instant snapshots, hanging disks, applications and backups
+bench-san: build stage ## measure large volumes, a large disk group, instant snapshots, hanging disks, applications, backups and a fencing
 	$(Q)for part in large log group instant disks application; do tests/bench/bench --only $$part || exit; done
 	$(Q)tests/bench/backup
+	$(Q)tests/bench/fencing
 
 bench-control: build stage $(B)/tests/vxsim ## measure transactions and reconfigurations in depth
 	$(Q)tests/bench/bench --only control

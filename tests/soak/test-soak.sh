@@ -6,6 +6,7 @@
 # Nothing may be fenced, fail or get lost unless the day's failure explains it.
 # With LOCAL=1 the disks are inside the nodes. Then all nodes go into standby in turn, the cluster stops on every second day,
 # and only a failure may cost a full copy. SOAK_NODES="a b" plays it on two.
+# IO_WHILE_FENCING sets that key of vxha.conf. With SLOW_FENCING=SECONDS no fencing succeeds for so long after a loss.
 #
 #	group db:	pgbench -> PostgreSQL -> XFS -> data/db
 #	group files:	soak-writer -> ext4 with -o discard -> data/files
@@ -103,6 +104,7 @@ group_build() {
 		lab_start $options --cache
 		check "$LYING_DISK keeps its data under a hole" lab disk-holes $LYING_DISK lie
 	fi
+	[ -z "${IO_WHILE_FENCING:-}" ] || setting io_while_fencing "$IO_WHILE_FENCING"
 	story_conf
 	check "three-nodes is loaded" load_fast "$TREE/crm-examples/three-nodes/three-nodes.crm"
 	check "the alert agent is installed" on_all \
@@ -290,9 +292,28 @@ orderly_stops() {
 
 # ---- the failures and their repairs ----
 
+fencer_breaks() {
+	[ -z "${SLOW_FENCING:-}" ] || check "the power switch is out of order" on a pcs stonith disable fence --wait=60
+}
+
+# The examples use exclusive volumes.
+fencer_recovers_later() {
+	[ -n "${SLOW_FENCING:-}" ] || return 0
+	wait_for 60 "$victim is missed" output_has "^reconfig: " on "$witness" vxclustadm nodestate
+	sleep "$SLOW_FENCING"
+	if [ -z "$LOCAL" ] && [ "${IO_WHILE_FENCING:-}" != none ]; then
+		[ "$(node_of db-fs)" = "$victim" ] || wait_for 20 "the database commits meanwhile" receipts_exceed $(($(receipts | wc -l) + 4))
+		[ "$(node_of files-fs)" = "$victim" ] || wait_for 20 "files are written meanwhile" files_change
+	fi
+	check "the power switch works again" on "$witness" pcs stonith enable fence
+}
+
 power_loss() {
+	fencer_breaks
+	[ -z "${SLOW_FENCING:-}" ] || lab autoboot off
 	check "$victim loses power" lab crash "$victim"
 	victim_is_fenced
+	[ -z "${SLOW_FENCING:-}" ] || lab_settle
 }
 
 network_loss() {
@@ -300,12 +321,14 @@ network_loss() {
 	[ "$NODES" != "a b" ] || check "$witness will win the race to fence" \
 		on a crm_resource --resource fence --set-parameter pcmk_delay_base --parameter-value "$witness:15s"
 	[ "$NODES" != "a b" ] || check "Pacemaker is idle" on a crm_resource --wait --timeout 180s
+	fencer_breaks
 	check "$victim loses its network" lab cut "$victim"
 	victim_is_fenced
 	lab_settle
 }
 
 victim_is_fenced() {
+	fencer_recovers_later
 	wait_for 120 "$victim is fenced" on "$witness" grep "Fencing .* of $victim " $ALERTS
 	excused=$victim
 	fencings=$((fencings + 1))
