@@ -434,6 +434,10 @@
 	X(V206_SOURCE, "during a fencing, a shared volume is read from its source") \
 	X(V207_EXPIRE, "no wait of a request expires during a fencing") \
 	X(V208_SESSION, "a snapshot's coordinator goes on during a fencing") \
+	X(V208_ERROR, "an error during a fencing costs no snapshot") \
+	X(V208_TARGET, "a full-sized snapshot takes the copies for an origin that goes on") \
+	X(R28_RESTARTED, "a member whose vxconfigd has restarted also finds that it was fenced") \
+	X(V62_ANEW, "each shortage of a store's pool gets the whole wait") \
 	X(V62_SNAPSHOT, "a snapshot waits for space in a full pool as a mirror does") \
 	X(T6_SLOW, "a new log on slow disks gets more time, and no view is requested") \
 	X(T6_ONCE, "a log that was too slow even then is not tried again") \

@@ -109,8 +109,8 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 	info->rid = volume->conf->rid;
 	info->kstate =
 		volconf_is_usable(volume->conf) ? VX__KSTATE__KS_ENABLED : VX__KSTATE__KS_DISABLED;
-	info->suspended = volume->holds != 0;
-	info->awaits_view = volume->awaits_view;
+	info->suspended = volume->holds != 0 || volume->is_passive;
+	info->awaits_view = volume->awaits_view && !volume->is_passive;
 	info->in_flight = atomic_load_explicit(&volume->vio->shown_in_flight, memory_order_relaxed);
 	info->regions = volume->conf->regions;
 	info->dirty_regions = atomic_load_explicit(&volume->vio->shown_dirty, memory_order_relaxed);

@@ -7,28 +7,41 @@
 #include "volio/volume/volume.h"
 
 /* A subvolume follows its layered volume. */
-static const struct volconf *conf_of_whole(const struct volume *volume)
+static const struct volume *whole_of(const struct volume *volume)
 {
 	const struct iod_group *group = volume->group;
-	const struct volume *upper =
-		volume->conf->upper_rid != 0
-			? iod_volume(group->iod, group->dgid, volume->conf->upper_rid)
-			: NULL;
+	const uint64_t upper_rid = volume->conf->upper_rid;
 
-	return (upper ?: volume)->conf;
+	return (upper_rid != 0 ? iod_volume(group->iod, group->dgid, upper_rid) : NULL) ?: volume;
 }
 
 /* Another node would need this node's answer to become a writer (V46, V68, T2). */
-static bool has_no_other_writer(const struct volume *volume)
+static bool has_no_other_writer(const struct volume *whole)
 {
-	return conf_of_whole(volume)->exclusive ||
-	       volume->group->activation == VX__ACTIVATION__ACT_EW ||
-	       volume->group->activation == VX__ACTIVATION__ACT_RO;
+	const struct iod_group *group = whole->group;
+
+	if (whole->conf->exclusive) {
+		return opens_has_of(&group->iod->opens, whole) || block_lease_is_held(whole);
+	}
+	return group->activation == VX__ACTIVATION__ACT_EW ||
+	       group->activation == VX__ACTIVATION__ACT_RO;
 }
 
-static bool is_store(const struct volume *volume)
+/* An exclusive volume cannot be opened before the next view, and a store has no applications. */
+static bool is_in_scope(const struct volume *whole, Vx__IoScope scope)
 {
-	return conf_of_whole(volume)->store.id != 0;
+	if (scope == VX__IO_SCOPE__SCOPE_NONE || whole->conf->store.id != 0 || whole->is_passive) {
+		return false;
+	}
+	return has_no_other_writer(whole) ||
+	       (!whole->conf->exclusive &&
+		(scope == VX__IO_SCOPE__SCOPE_ALL || LIFE_MUTANT(V206_SHARED)));
+}
+
+static bool serves_copies(const struct volume *whole)
+{
+	return whole->conf->store.id != 0 ||
+	       (whole->conf->linked != 0 && !LIFE_MUTANT(V208_TARGET));
 }
 
 static bool uses_data_link(const struct volconf *conf)
@@ -56,20 +69,16 @@ static uint32_t group_choose(struct iod_group *group, Vx__IoScope scope)
 	group->keeps_session = false;
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
-		const bool is_in_scope =
-			scope == VX__IO_SCOPE__SCOPE_ALL || LIFE_MUTANT(V206_SHARED) ||
-			(scope == VX__IO_SCOPE__SCOPE_EXCLUSIVE && has_no_other_writer(volume));
-
-		volume->awaits_view = scope != VX__IO_SCOPE__SCOPE_NONE && is_in_scope &&
-				      !is_store(volume) && can_go_on(volume);
+		volume->awaits_view = is_in_scope(whole_of(volume), scope) && can_go_on(volume);
 		count += volume->awaits_view && volume->conf->upper_rid == 0;
 		group->keeps_session |= volume->awaits_view && volume->conf->linked != 0;
 	}
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
-		volume->awaits_view |=
-			group->keeps_session && is_store(volume) && can_go_on(volume);
-		volume->awaits_view &= count > 0;
+		volume->is_passive = !volume->awaits_view && group->keeps_session &&
+				     serves_copies(whole_of(volume)) && can_go_on(volume);
+		volume->awaits_view = count > 0 && (volume->awaits_view || volume->is_passive);
+		volume->is_passive &= volume->awaits_view;
 	}
 	return count;
 }
@@ -83,7 +92,7 @@ static void group_stop(struct iod_group *group, struct gather *gather)
 	{
 		sync_stop(volume);
 		if (volume->awaits_view) {
-			volume_await_view(volume, !has_no_other_writer(volume));
+			volume_await_view(volume, !has_no_other_writer(whole_of(volume)));
 		} else {
 			volume_hold(volume, VIO_HOLD_CLUSTER, gather);
 		}

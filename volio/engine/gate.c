@@ -93,7 +93,7 @@ void gate_admit(struct io_request *request)
 	if (stranded_keep_new(request)) {
 		return;
 	}
-	if (vio->hold != 0 || !TAILQ_EMPTY(&vio->gate)) {
+	if (vio->hold != 0 || (vio->is_passive ? request->transfer == NULL : !TAILQ_EMPTY(&vio->gate))) {
 		gate_queue(request);
 		return;
 	}
@@ -131,7 +131,7 @@ static void gate_open(struct vio *vio)
 		vio->retry = false;
 		io_retry_parked(vio);
 	}
-	while (vio->hold == 0 && vio->dead == 0 && (request = TAILQ_FIRST(&vio->gate)) != NULL) {
+	while (vio->hold == 0 && !vio->is_passive && vio->dead == 0 && (request = TAILQ_FIRST(&vio->gate)) != NULL) {
 		TAILQ_REMOVE(&vio->gate, request, link);
 		io_start(request);
 	}
@@ -179,7 +179,7 @@ void gate_run_release(struct lane_call *call)
 	if ((call->bits & VIO_HOLD_CLUSTER) != 0) {
 		vio->parked_before_view = !TAILQ_EMPTY(&vio->parked);
 		io_restart_waits(vio);
-		vio->awaits_view = vio->reads_source = false;
+		vio->awaits_view = vio->reads_source = vio->is_passive = false;
 	}
 	vio->hold &= ~call->bits;
 	if (vio->hold == 0 && vio->held_us != 0) {
@@ -194,7 +194,8 @@ void gate_run_release(struct lane_call *call)
 void gate_run_await_view(struct lane_call *call)
 {
 	call->vio->awaits_view = true;
-	call->vio->reads_source |= call->bits != 0 && !LIFE_MUTANT(V206_SOURCE);
+	call->vio->reads_source |= (call->bits & AWAIT_READS_SOURCE) != 0 && !LIFE_MUTANT(V206_SOURCE);
+	call->vio->is_passive |= (call->bits & AWAIT_PASSIVE) != 0;
 	lane_call_end(call, 0);
 }
 

@@ -11,7 +11,8 @@
 void gate_run_hold(struct lane_call *call);
 /* Takes the holds call->bits away; the last one lets the queue go. */
 void gate_run_release(struct lane_call *call);
-/* V206: the view has closed. call->bits is 1 if reads must come from the source. */
+/* V206: the view has closed, and the volume goes on as call->bits say. */
+enum gate_await { AWAIT_READS_SOURCE = 1 << 0, AWAIT_PASSIVE = 1 << 1 };
 void gate_run_await_view(struct lane_call *call);
 /* Makes the volume dead with the error call->result; ends when nothing is in flight. */
 void gate_run_fail(struct lane_call *call);

@@ -605,6 +605,7 @@ void io_restart_waits(struct vio *vio)
 	if (!vio->awaits_view) {
 		return;
 	}
+	vio->full_until_ms = 0;
 	TAILQ_FOREACH(request, &vio->parked, link)
 	{
 		request->parked_ticks = 0;

@@ -172,6 +172,7 @@ struct vio {
 	bool parked_before_view; /* Some requests were parked already when the last view opened the gate. */
 	bool awaits_view;  /* V207: the view has closed, and the volume has gone on */
 	bool reads_source; /* V206: ... while a lost node may leave its plexes different */
+	bool is_passive;   /* V208: ... but only for transfers */
 	bool retry;   /* the configuration changed: parked requests run again when the gate opens */
 	bool opening; /* the queue at the gate is being let go */
 	uint32_t in_flight; /* issued requests, log writes, copies */

@@ -146,7 +146,8 @@ void fuse_on_timer(void *ctx)
 			continue;
 		}
 		openings_look(device->volume);
-		if ((device->volume->holds != 0 || device->volume->vio->shown_stranded) &&
+		if ((device->volume->holds != 0 || device->volume->awaits_view ||
+		     device->volume->vio->shown_stranded) &&
 		    !device->looking) {
 			device->looking = true;
 			device->waiting.server = device->server;

@@ -140,6 +140,8 @@ struct store {
 	struct cow_header header;   /* Only the coordinator knows its intents. */
 	uint64_t sequence;	    /* of the table in memory */
 	uint64_t acked[VX_NODES_MAX];
+	uint64_t pool_full_since_ms,
+		pool_full_until_ms; /* V62: its writes have failed with ENOSPC. */
 
 	/* A store runs one operation at a time: open, load or commit. */
 	bool is_busy, is_open;
@@ -203,8 +205,7 @@ struct instant {
 	struct instant_io *probe;
 	struct loop_timer retry;
 	uint64_t last_error_ms, down_logged_ms;
-	uint64_t full_since_ms, full_until_ms; /* V62: a store has lacked space in its pool. */
-	bool awaits_view;		       /* V208: the session has outlived its view. */
+	bool awaits_view; /* V208: the session has outlived its view. */
 };
 
 struct instants {

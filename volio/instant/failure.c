@@ -176,6 +176,10 @@ int failure_on_step(struct instant *instant, const struct cow_step *step, uint64
 {
 	const struct cow_link *link = step->link;
 
+	/* V208: no other node can try, and the other stores need this session. */
+	if (instant->awaits_view && !LIFE_MUTANT(V208_ERROR)) {
+		return -EAGAIN;
+	}
 	/* Each origin gets its own probe, so one that keeps failing delays no other. */
 	if (!link->is_probed &&
 	    (instant->failure == FAILURE_NONE || instant->failure == FAILURE_GIVEN_UP)) {

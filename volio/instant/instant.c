@@ -295,8 +295,14 @@ bool instant_in_outage(const struct instant *instant)
 
 bool instant_awaits_space(const struct instant *instant)
 {
-	return clock_ms() < instant->full_until_ms && !LIFE_MUTANT(V62_SNAPSHOT) &&
-	       clock_ms() - instant->full_since_ms < instant_wait_limit_ms(instant, WAIT_SPACE);
+	const uint64_t limit_ms = instant_wait_limit_ms(instant, WAIT_SPACE);
+	const struct store *store = LIST_FIRST(&instant->stores);
+
+	while (store != NULL && (clock_ms() >= store->pool_full_until_ms ||
+				 clock_ms() - store->pool_full_since_ms >= limit_ms)) {
+		store = LIST_NEXT(store, entry);
+	}
+	return store != NULL && !LIFE_MUTANT(V62_SNAPSHOT);
 }
 
 uint64_t instant_wait_limit_ms(const struct instant *instant, enum io_wait wait)

@@ -30,16 +30,27 @@ struct instant_io *instant_io_new(struct instant *instant, const struct store *s
 	return io;
 }
 
+static void note_full_pool(const struct instant_io *io)
+{
+	for (struct store *store = LIST_FIRST(&io->instant->stores); store != NULL;
+	     store = LIST_NEXT(store, entry)) {
+		if (store->cow.rid == io->store) {
+			store->pool_full_since_ms = clock_ms() < store->pool_full_until_ms
+							    ? store->pool_full_since_ms
+							    : clock_ms();
+			store->pool_full_until_ms = clock_ms() + ERROR_RECENT_MS;
+		}
+	}
+}
+
 static void io_on_end(struct lane_call *call)
 {
 	struct instant_io *io = (struct instant_io *)call;
 	struct instant *instant = io->instant;
 	bool was_overdue = io->is_overdue;
 
-	if (call->result == -ENOSPC && io->store != 0) {
-		instant->full_since_ms =
-			clock_ms() < instant->full_until_ms ? instant->full_since_ms : clock_ms();
-		instant->full_until_ms = clock_ms() + ERROR_RECENT_MS;
+	if (call->result == -ENOSPC) {
+		note_full_pool(io);
 	}
 	io->is_sent = io->is_overdue = false;
 	if (io->done != NULL) {

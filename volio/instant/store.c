@@ -82,6 +82,7 @@ void store_apply(struct store *store, const Vx__CowEntry *entry, uint64_t sequen
 {
 	const struct cow_unstable unstable = { sequence, entry->first, entry->end };
 
+	store->pool_full_until_ms = LIFE_MUTANT(V62_ANEW) ? store->pool_full_until_ms : 0;
 	if (store->cow.table->regions > 0) {
 		cow_table_fill(store->cow.table, entry->first, entry->end);
 	} else if (entry->slot < VX_CACHE_SLOTS_MAX) {

@@ -496,14 +496,17 @@ void volume_hold(struct volume *volume, enum vio_hold hold, struct gather *gathe
 	/* V206: only the next view may resume it. */
 	const uint32_t holds = hold | (volume->awaits_view ? VIO_HOLD_CLUSTER : 0);
 
-	volume->awaits_view = false;
+	volume->awaits_view = volume->is_passive = false;
 	volume->holds |= holds;
 	volume_call(volume, gate_run_hold, holds, 0, gather);
 }
 
 void volume_await_view(struct volume *volume, bool reads_source)
 {
-	volume_call(volume, gate_run_await_view, reads_source, 0, NULL);
+	/* The applications of a layered volume wait at its own gate. */
+	const bool is_passive = volume->is_passive && volume->conf->upper_rid == 0;
+
+	volume_call(volume, gate_run_await_view, (reads_source ? AWAIT_READS_SOURCE : 0) | (is_passive ? AWAIT_PASSIVE : 0), 0, NULL);
 }
 
 void volume_release(struct volume *volume, enum vio_hold hold)

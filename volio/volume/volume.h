@@ -105,6 +105,7 @@ struct volume {
 	struct opening_list openings; /* that wait */
 	struct exclusive exclusive;   /* what for, unless it is closed */
 	bool awaits_view; /* V206: the view has closed, and its I/O goes on */
+	bool is_passive;  /* V208: ... only for the transfers of copy-on-write */
 	bool closed;	  /* a transaction makes it exclusive: opens wait until that is over (V46) */
 	bool leaving;	  /* being removed: no new opens */
 	bool leaves_clean; /* ... and it is flushed first (V16) */

@@ -121,19 +121,32 @@ static void survey_read_again(void *ctx)
 	}
 }
 
+/* A vxconfigd that has started in a closed view knows that view and its groups only from vxclustd and the local state. */
+static const Vx__View *survey_view_of_group(const struct survey *survey, const char *dgid)
+{
+	struct configd *configd = survey->configd;
+	const Vx__View *view = survey->run->view;
+	struct memory_group remembered;
+
+	if (group_find(configd, dgid) != NULL) {
+		return configd->cluster.member ? configd->cluster.view : NULL;
+	}
+	return view != NULL && memory_get(configd->memory, dgid, &remembered) && remembered.epoch == view->epoch &&
+	       !LIFE_MUTANT(R28_RESTARTED) ? view : NULL;
+}
+
 /* R28: returns true if others have run a group of this member in a later view without it. */
-static bool survey_is_left_behind(struct configd *configd, const char *dgid,
+static bool survey_is_left_behind(const struct survey *survey, const char *dgid,
 				  const struct copies_found *found)
 {
-	const Vx__View *view = configd->cluster.view;
+	const struct group *group = group_find(survey->configd, dgid);
+	const Vx__View *view = survey->configd->is_private ? NULL : survey_view_of_group(survey, dgid);
 	const Vx__Member *self = view != NULL ? cview_member(view, view->self) : NULL;
 
-	if (configd->is_private || !configd->cluster.member || self == NULL ||
-	    group_find(configd, dgid) == NULL || found->config == NULL ||
-	    found->config->epoch <= view->epoch) {
+	if (self == NULL || found->config == NULL || found->config->epoch <= view->epoch) {
 		return false;
 	}
-	if (found->config->dg->fss && group_find(configd, dgid)->config == NULL) {
+	if (found->config->dg->fss && group != NULL && group->config == NULL) {
 		return false; /* R34: this node has waited for the newer copies, and has not run the group. */
 	}
 	for (size_t i = 0; i < found->durable_count; i++) {
@@ -180,7 +193,7 @@ static void survey_on_read(void *ctx, struct copies_found *found)
 		group_lease_when_ready(configd, item->dgid, survey_read_again, item);
 		return;
 	}
-	if (survey_is_asked_for(survey) && survey_is_left_behind(configd, item->dgid, found)) {
+	if (survey_is_asked_for(survey) && survey_is_left_behind(survey, item->dgid, found)) {
 		survey->error = -VX_E_STALE;
 		snprintf(survey->reason, sizeof(survey->reason),
 			 "this node was fenced: another one has used disk group %s without it", item->name);

@@ -487,8 +487,7 @@ static void add_local_state(const struct storage *storage, const Vx__IodReport *
 			json_add_bool(storage->volume[index], "frozen",
 				      io->gate == VX__GATE__GATE_CLOSED && !info->is_private &&
 					      info->suspended);
-			json_add_bool(storage->volume[index], "goes_on",
-				      info->awaits_view && config->vol[index]->store == NULL);
+			json_add_bool(storage->volume[index], "goes_on", info->awaits_view);
 			json_add_text(storage->volume[index], "device_error",
 				      volume_awaits_image(config->vol[index]) ? "" : info->trouble);
 		}
