@@ -438,6 +438,10 @@
 	X(V208_TARGET, "a full-sized snapshot takes the copies for an origin that goes on") \
 	X(R28_RESTARTED, "a member whose vxconfigd has restarted also finds that it was fenced") \
 	X(V62_ANEW, "each shortage of a store's pool gets the whole wait") \
+	X(V134_IDLE, "a node that has stopped reading a snapshot ceases to be a reader") \
+	X(V206_OWN, "the window of a node's own resync ends with its last copy") \
+	X(V206_OUTAGE, "a volume that waits out an outage is suspended for a fencing") \
+	X(V207_FLUSH, "during a fencing, no flush is sent to disks that have just failed a request") \
 	X(V62_SNAPSHOT, "a snapshot waits for space in a full pool as a mirror does") \
 	X(T6_SLOW, "a new log on slow disks gets more time, and no view is requested") \
 	X(T6_ONCE, "a log that was too slow even then is not tried again") \

@@ -320,7 +320,8 @@ static enum view_io node_io_allowed(const struct node *node)
 	    (fence_uses_reservations(node->fence) && !LIFE_MUTANT(R38_RESERVATIONS))) {
 		return VIEW_IO_NONE;
 	}
-	return strcmp(setting, "all") == 0 ? VIEW_IO_ALL : VIEW_IO_EXCLUSIVE;
+	/* With stonith-enabled=false, Pacemaker starts this node's services elsewhere at once. */
+	return strcmp(setting, "all") == 0 && node->fencing ? VIEW_IO_ALL : VIEW_IO_EXCLUSIVE;
 }
 
 /* R22: what the joiner sees came with its ASK. */

@@ -168,15 +168,22 @@ static bool trial_prepare(void)
 	return trial.count > 0;
 }
 
+static void trial_set_exclusive(struct host *host, bool is_on)
+{
+	(void)shell_run(host, "vxvol -g data set exclusive=%s %s", is_on ? "on" : "off",
+			trial.volume[0]->vol->name);
+}
+
+/* The applications of another host may have the volume at that moment. */
 static void trial_hold(struct host *host)
 {
-	const char *name = trial.volume[0]->vol->name;
-
-	if (shell_run(host, "vxvol -g data set exclusive=on %s", name) == 0) {
+	trial_set_exclusive(host, true);
+	thread_sleep(100 * MS);
+	if (trial.volume[0]->vol->exclusive && front_hold(host, trial.volume[0]->vol->name)) {
 		trial.holder = host;
-		for (int tries = 0; tries < 10 && !front_hold(host, name); tries++) {
-			thread_sleep(100 * MS);
-		}
+	} else {
+		trial_set_exclusive(host, false);
+		thread_sleep(100 * MS);
 	}
 }
 
@@ -285,6 +292,9 @@ void fencings_play_lose(const struct step *step)
 	if (random_chance(FOR_CHOICES, setting_is("all") ? 30 : 90)) {
 		trial_hold(holder);
 	}
+	if (trial.holder == NULL && trial.volume[0]->vol->exclusive) {
+		return;
+	}
 	trial.lost = step_host(step);
 	trial.is_split = random_chance(FOR_CHOICES, 60);
 	trial.is_idle = group_is_idle(holder);
@@ -311,7 +321,6 @@ void fencings_play_lose(const struct step *step)
 	note_loss();
 	if (trial.holder != NULL) {
 		(void)front_release(holder);
-		(void)shell_run(host_any(FOR_CHOICES) ?: holder,
-				"vxvol -g data set exclusive=off %s", trial.volume[0]->vol->name);
+		trial_set_exclusive(host_any(FOR_CHOICES) ?: holder, false);
 	}
 }

@@ -344,7 +344,11 @@ bool front_hold(const struct host *host, const char *name)
 				   .device = device,
 				   .thread = thread_self() };
 	world_later(1, device->vxiod, transfer_open, transfer);
-	return thread_wait(60 * SECONDS) && transfer->error == 0;
+	if (!thread_wait(60 * SECONDS)) {
+		return false;
+	}
+	transfer->device = transfer->error == 0 ? device : NULL;
+	return transfer->error == 0;
 }
 
 static void hold_end(void *ctx)
@@ -357,6 +361,7 @@ bool front_release(const struct host *host)
 	struct transfer *transfer = &held[host->index];
 
 	if (transfer->device == NULL || transfer->device->volume == NULL) {
+		transfer->device = NULL;
 		return false;
 	}
 	world_later(1, transfer->device->vxiod, hold_end, transfer);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Suspends the shared volumes when a view closes, but for those that go on during a fencing. */
 #include "base/mutant.h"
+#include "base/timeouts.h"
 #include "volio/control/context.h"
 #include "volio/instant/instant.h"
 #include "volio/resync/sync.h"
@@ -61,6 +62,14 @@ static bool can_go_on(const struct volume *volume)
 	       volconf_is_usable(volume->conf) && !uses_data_link(volume->conf);
 }
 
+/* A load may bring another activation. And in a closed view nobody confirms an outage (V55). */
+static bool group_must_stop(const struct iod_group *group)
+{
+	return ops_load_group(group->iod, group->dgid) ||
+	       (group->outage_ms != 0 && clock_ms() - group->outage_ms < VX_OUTAGE_KNOWN_MS &&
+		!LIFE_MUTANT(V206_OUTAGE));
+}
+
 static uint32_t group_choose(struct iod_group *group, Vx__IoScope scope)
 {
 	struct volume *volume = NULL;
@@ -90,6 +99,8 @@ static void group_stop(struct iod_group *group, struct gather *gather)
 
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
+		volume->owns_window |=
+			(volume->sync != NULL || volume->verify != NULL) && !LIFE_MUTANT(V206_OWN);
 		sync_stop(volume);
 		if (volume->awaits_view) {
 			volume_await_view(volume, !has_no_other_writer(whole_of(volume)));
@@ -106,12 +117,9 @@ uint32_t stop_shared_volumes(struct iod *iod, Vx__IoScope scope, struct gather *
 
 	LIST_FOREACH(group, &iod->groups, link)
 	{
-		/* A load that is under way may bring another activation. */
-		const bool is_changing = ops_load_group(iod, group->dgid);
-
 		if (group->shared) {
-			count +=
-				group_choose(group, is_changing ? VX__IO_SCOPE__SCOPE_NONE : scope);
+			count += group_choose(
+				group, group_must_stop(group) ? VX__IO_SCOPE__SCOPE_NONE : scope);
 		}
 	}
 	LIST_FOREACH(group, &iod->groups, link)

@@ -83,13 +83,18 @@ bool stranded_keep(struct io_request *request)
 	if (overdue > 0) {
 		io_request_renew(request);
 	}
+	request->vio->stranded_us = request->vio->lane->now_us;
 	return true;
 }
 
+/* V207: nobody confirms an outage during a fencing, and a flush that fails is not repeated. */
 bool stranded_keep_new(struct io_request *request)
 {
-	return stranded_within(request->vio, request->vio->outage_us, VX_OUTAGE_KNOWN_MS) &&
-	       stranded_add(request);
+	const struct vio *vio = request->vio;
+	const bool would_fail = vio->awaits_view && request->kind == IO_FLUSH &&
+				stranded_within(vio, vio->stranded_us, VX_OUTAGE_KNOWN_MS) && !LIFE_MUTANT(V207_FLUSH);
+
+	return (would_fail || stranded_within(vio, vio->outage_us, VX_OUTAGE_KNOWN_MS)) && stranded_add(request);
 }
 
 void stranded_tick(struct vio *vio)

@@ -189,6 +189,7 @@ struct vio {
 	bool awaits_space; /* V62: held writes run again at the next tick */
 	uint64_t full_since_ms, full_until_ms;
 	uint64_t outage_us, gave_up_us; /* when they were last known to be away; one waited in vain */
+	uint64_t stranded_us;		/* V207: when a request was last queued after an error */
 	uint64_t cut_off_us;		/* V200: when a request last failed while a host was unreachable */
 	bool was_cut_off;		/* ... and whether one was at the last tick */
 	bool gave_up_on_outage;		/* ... for the end of an outage */

@@ -267,6 +267,8 @@ void session_advance(struct instant *instant);
 void session_send(struct instant *instant, Vx__Cow *msg, Vx__CowKind kind);
 /* V134: returns true if this node may read through the links. If not, it arranges for that. */
 bool session_admits_read(struct instant *instant);
+/* This node has not read for long. The next session does not wait for its acknowledgements. */
+void session_end_reading(struct instant *instant);
 void session_run_loopback(struct instant *instant);
 /* Tells the other nodes of store->batch, which the coordinator has committed. */
 void session_announce(struct store *store);

@@ -94,6 +94,7 @@ static void instant_on_tick(void *ctx)
 	}
 	if (instant->read_ms != 0 && clock_ms() - instant->read_ms > READER_MS) {
 		instant->read_ms = 0;
+		session_end_reading(instant);
 	}
 	instant_run(instant);
 }

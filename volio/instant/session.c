@@ -306,6 +306,18 @@ bool session_admits_read(struct instant *instant)
 	return instant_is_running(instant);
 }
 
+/* V208: during a fencing, a write would wait for such a reader until the next view. */
+void session_end_reading(struct instant *instant)
+{
+	const struct session *session = &instant->session;
+
+	if (instant_is_running(instant) && !instant->awaits_view &&
+	    instant->failure == FAILURE_NONE && (session->readers & session->self) != 0 &&
+	    session->present != session->self && !LIFE_MUTANT(V134_IDLE)) {
+		session_restart(instant);
+	}
+}
+
 /* An entry is stable once every reader but the coordinator and this node has acknowledged it. */
 static void store_stabilize(struct store *store)
 {

@@ -481,6 +481,10 @@ void volume_busy_begin(struct volume *volume)
 void volume_busy_end(struct volume *volume)
 {
 	assert(volume->busy > 0);
+	if (volume->busy == 1 && volume->awaits_view && volume->owns_window && !volume->leaving) {
+		volume->owns_window = false;
+		volume_set_window(volume, 0, 0, NULL);
+	}
 	if (--volume->busy == 0 && volume->busy_waiter != NULL) {
 		struct gather *waiter = volume->busy_waiter;
 
@@ -496,7 +500,7 @@ void volume_hold(struct volume *volume, enum vio_hold hold, struct gather *gathe
 	/* V206: only the next view may resume it. */
 	const uint32_t holds = hold | (volume->awaits_view ? VIO_HOLD_CLUSTER : 0);
 
-	volume->awaits_view = volume->is_passive = false;
+	volume->awaits_view = volume->is_passive = volume->owns_window = false;
 	volume->holds |= holds;
 	volume_call(volume, gate_run_hold, holds, 0, gather);
 }

@@ -106,6 +106,7 @@ struct volume {
 	struct exclusive exclusive;   /* what for, unless it is closed */
 	bool awaits_view; /* V206: the view has closed, and its I/O goes on */
 	bool is_passive;  /* V208: ... only for the transfers of copy-on-write */
+	bool owns_window; /* V206: ... and its window is that of a resync or verification of this node */
 	bool closed;	  /* a transaction makes it exclusive: opens wait until that is over (V46) */
 	bool leaving;	  /* being removed: no new opens */
 	bool leaves_clean; /* ... and it is flushed first (V16) */
