@@ -126,8 +126,10 @@ static bool setting_is(const char *word)
 /* Returns NULL if no block is free. */
 static struct process *io_begin(struct host *host, struct model_volume *volume, enum io_kind kind)
 {
+	const uint32_t first = (uint32_t)random_below(FOR_APPLICATIONS, volume->blocks ?: 1);
+
 	for (uint32_t i = 0; i < volume->blocks && volume->present; i++) {
-		const uint32_t block = (uint32_t)random_below(FOR_APPLICATIONS, volume->blocks);
+		const uint32_t block = (first + i) % volume->blocks;
 
 		if (volume->block[block].user == NULL) {
 			return application_begin(host, volume, kind, block, 1);
@@ -136,10 +138,8 @@ static struct process *io_begin(struct host *host, struct model_volume *volume, 
 	return NULL;
 }
 
-static bool write_ends(struct host *host, struct model_volume *volume)
+static bool io_succeeds(struct process *process)
 {
-	struct process *process = io_begin(host, volume, IO_WRITE);
-
 	return process != NULL && process_wait(process, SECONDS) && process->status == 0;
 }
 
@@ -159,7 +159,7 @@ static bool trial_prepare(void)
 				 volume->vol->store == NULL && volume->vol->link == NULL;
 
 		for (unsigned int k = 0; is_usable && k < world.host_count; k++) {
-			is_usable = write_ends(&world.host[k], volume);
+			is_usable = io_succeeds(io_begin(&world.host[k], volume, IO_WRITE));
 		}
 		if (is_usable) {
 			trial.volume[trial.count++] = volume;
@@ -216,14 +216,19 @@ static void check_waiting_hosts(void)
 		const size_t index = i / world.host_count;
 		struct model_volume *volume = trial.volume[index];
 
+		/* One discard that waits on a frozen host can occupy all blocks of a small volume.
+		 */
+		struct process *write = host->up ? io_begin(host, volume, IO_WRITE) : NULL;
+
 		if (!may_go_on(host, index)) {
-			if (evaluates(FROZEN, host->up) && write_ends(host, volume)) {
+			if (evaluates(FROZEN, write != NULL) && io_succeeds(write)) {
 				world_fail("FROZEN %s writes %s during the fencing", host->node,
 					   volume->vol->name);
 			}
-		} else if (evaluates(GO_ON, trial.is_idle && volume->vol->linked == 0 &&
+		} else if (evaluates(GO_ON, write != NULL && trial.is_idle &&
+						    volume->vol->linked == 0 &&
 						    volume->vol->relayout == NULL) &&
-			   !write_ends(host, volume)) {
+			   !io_succeeds(write)) {
 			world_fail("GO_ON a write of %s to %s waits for the fencing", host->node,
 				   volume->vol->name);
 		}
