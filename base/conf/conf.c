@@ -249,7 +249,7 @@ bool conf_is_missing(const struct conf *conf, char *out_text)
 		 "%s does not exist, the defaults are used:", path_conf_file());
 	for (int i = 0; i < CONF_COUNT; i++) {
 		length = strlen(out_text);
-		snprintf(out_text + length, VX_REASON_MAX - length, "%s %s = %s", i > 0 ? "," : "",
+		snprintf(out_text + length, VX_REASON_MAX - length, "%s %s=%s", i > 0 ? "," : "",
 			 conf_table[i].name, conf->value[i]);
 	}
 	return true;
