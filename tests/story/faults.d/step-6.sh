@@ -52,7 +52,7 @@ fault no-proof 6 'Pacemaker had fenced node $victim before that' \
 	no_proof
 
 broken gate-stays-open vxiod \
-	volio/control/iosteps.c 'volume_hold(volume, VIO_HOLD_CLUSTER, ctx);' '(void)ctx;'
+	volio/control/stop.c 'volume_hold(volume, VIO_HOLD_CLUSTER, gather);' '(void)gather;'
 fault gate-stays-open 6 'I/O stood still on every survivor until that was proven' \
 	use first gate-stays-open
 

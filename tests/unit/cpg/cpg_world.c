@@ -64,6 +64,7 @@ static void effect(uint32_t id, struct view_effect *fx)
 		return;
 	case FX_STOP:
 		answer.type = VE_STOPPED;
+		answer.io_runs = w->io_continues && fx->u.io != VIEW_IO_NONE;
 		break;
 	case FX_PRESTOP:
 		answer.type = VE_PRESTOPPED;

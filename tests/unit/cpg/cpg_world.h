@@ -64,6 +64,7 @@ struct world {
 	size_t durable_count;
 	int asked[NODES + 1]; /* requests to fence a node */
 	int told;	      /* ... made again: to the fencer itself */
+	bool io_continues;    /* vxiod leaves volumes running where a stop allows it */
 	bool always_quorate;  /* Corosync runs on, only vxclustds come and go */
 };
 

@@ -301,6 +301,28 @@ START_TEST(mute_member_in_a_step)
 }
 END_TEST
 
+/* R38, R39: I/O goes on during a fencing, until the disks show that others have reserved a later epoch. */
+START_TEST(later_epoch_stops_the_io_that_went_on)
+{
+	w->io_continues = true;
+	for (int i = 0; i < NODES; i++) {
+		w->node[i].proto_min = VX_PROTOCOL_MIN;
+		w->node[i].proto_max = VX_PROTOCOL_MAX;
+	}
+	three();
+	crash(3);
+	run(4);
+	ck_assert(!view_is_open(w->node[0].core));
+	ck_assert(view_io_runs(w->node[0].core) && view_io_runs(w->node[1].core));
+	w->disk_epoch += 1u << 8;
+	run(4);
+	ck_assert(!view_io_runs(w->node[0].core) && !view_io_runs(w->node[1].core));
+	fence(3);
+	run(6);
+	expect_view(1, 2);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("cpg_wait");
@@ -319,6 +341,7 @@ int main(void)
 	tcase_add_test(all, mute_coordinator_is_given_up);
 	tcase_add_test(all, given_up_coordinator_goes_on);
 	tcase_add_test(all, mute_member_in_a_step);
+	tcase_add_test(all, later_epoch_stops_the_io_that_went_on);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }
