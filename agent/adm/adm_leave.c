@@ -40,6 +40,7 @@ struct wait {
 	uint64_t began_ms, answered_ms, looked_ms;
 	uint64_t end_ms; /* 0: never */
 	struct leave_watch watch;
+	bool has_unlogged_mirrors;
 };
 
 /* Returns the state of a member, which the caller frees; or else NULL. */
@@ -56,12 +57,12 @@ static Vx__Ipc *member_state(void)
 	return NULL;
 }
 
-/* out_reasons gets a line for each such volume. A vxiod that does not answer holds no stop up. */
-static enum leave_hang hang_ask(char *out_reasons)
+/* The reasons get a line for each such volume. A vxiod that does not answer holds no stop up. */
+static enum leave_hang hang_ask(struct wait *wait)
 {
 	Vx__Ipc *answer = NULL;
 
-	out_reasons[0] = '\0';
+	wait->reasons[0] = '\0';
 	if (adm_volumes_ask(&answer) != 0) {
 		return LEAVE_HANG_NONE;
 	}
@@ -71,11 +72,12 @@ static enum leave_hang hang_ask(char *out_reasons)
 
 	for (size_t i = 0; i < report->n_open; i++) {
 		if (leave_open_is_hang(report, report->open[i])) {
-			text_append(out_reasons, REASONS_SIZE,
+			text_append(wait->reasons, REASONS_SIZE,
 				    "\n\t%s/%s: I/O has timed out, and may still reach the disk",
 				    report->open[i]->group, report->open[i]->volume);
 		}
 	}
+	wait->has_unlogged_mirrors |= leave_has_unlogged_mirrors(report);
 	proto_free(answer);
 	return hang;
 }
@@ -187,6 +189,16 @@ static int hang_step(struct wait *wait, const Vx__AdmState *state, enum leave_ha
 	return STEP_WAITS;
 }
 
+/* T31: the last member lets mirrors without a log be stopped. That only saves a recovery. */
+static int last_member_step(struct wait *wait, struct question *question)
+{
+	const bool waits = wait->has_unlogged_mirrors && !wait_is_long(wait) &&
+			   !wait_is_late(wait) && permit_ask(question, wait->reasons) == 0 &&
+			   wait->reasons[0] != '\0';
+
+	return waits ? STEP_WAITS : STEP_MAY_LEAVE;
+}
+
 /* A cluster that gives no answer for long has other troubles, which a stop may be meant to end. */
 static int permit_step(struct wait *wait, const Vx__View *view)
 {
@@ -194,7 +206,7 @@ static int permit_step(struct wait *wait, const Vx__View *view)
 	const struct leave_advice advice = pacemaker_consult(wait, view, &question);
 
 	if (view->n_member == 1 && advice.starting == NULL) {
-		return STEP_MAY_LEAVE;
+		return last_member_step(wait, &question);
 	}
 	if (permit_ask(&question, wait->reasons) == 0) {
 		wait->answered_ms = clock_ms();
@@ -229,7 +241,7 @@ static int leave_step(struct wait *wait)
 		return result;
 	}
 
-	const enum leave_hang hang = hang_ask(wait->reasons);
+	const enum leave_hang hang = hang_ask(wait);
 
 	if (hang != LEAVE_HANG_NONE) {
 		result = hang_step(wait, answer->adm_state, hang);
@@ -269,7 +281,7 @@ static const char *obstacle_find(struct wait *wait)
 	const bool exports = answer->adm_state->exports;
 
 	proto_free(answer);
-	if (hang_ask(wait->reasons) != LEAVE_HANG_NONE) {
+	if (hang_ask(wait) != LEAVE_HANG_NONE) {
 		wait_show(wait, AWAITS_DISK);
 		return "a disk has not answered its I/O";
 	}

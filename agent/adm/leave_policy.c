@@ -61,6 +61,18 @@ struct leave_advice leave_watch_advise(const struct leave_watch *watch, const Vx
 	return advice;
 }
 
+bool leave_has_unlogged_mirrors(const Vx__IodReport *report)
+{
+	for (size_t i = 0; i < report->n_vol; i++) {
+		const Vx__VolInfo *volume = report->vol[i];
+
+		if (!volume->is_private && volume->mirrors_up_to_date > 1 && volume->logs == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* ---- timed-out transfers (V54) ---- */
 
 static bool group_is_shared(const Vx__IodReport *report, const char *group)

@@ -37,6 +37,8 @@ struct leave_advice leave_watch_advise(const struct leave_watch *watch, const Vx
 
 /* report has the volumes and the opens of this node's vxiod. */
 enum leave_hang leave_hang_of(const Vx__IodReport *report);
+/* Returns true if a shared volume has several up-to-date mirrors and no log. */
+bool leave_has_unlogged_mirrors(const Vx__IodReport *report);
 /* Returns true if this entry of the report stands for a timed-out transfer on a shared volume. */
 bool leave_open_is_hang(const Vx__IodReport *report, const Vx__OpenBy *open);
 /* Returns true if a stop that waits for a hang should go on in the background. */

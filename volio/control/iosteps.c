@@ -280,7 +280,7 @@ static bool resume_is_full(const Vx__View *view, const struct volume *volume)
 	if (volume->maps_ready) {
 		return false;
 	}
-	if (view->n_joiner < view->n_member && !equal) {
+	if (view->n_joiner < view->n_member && !equal && !volume->conf->was_clean) {
 		return true; /* until its owner says what it knows */
 	}
 	return volume->conf->is_new || !(volume->conf->was_clean || equal);

@@ -112,6 +112,8 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 	info->suspended = volume->holds != 0 || volume->is_passive;
 	info->awaits_view = volume->awaits_view && !volume->is_passive;
 	info->in_flight = atomic_load_explicit(&volume->vio->shown_in_flight, memory_order_relaxed);
+	info->mirrors_up_to_date = volume->conf->plexes;
+	info->logs = volume->conf->logs;
 	info->regions = volume->conf->regions;
 	info->dirty_regions = atomic_load_explicit(&volume->vio->shown_dirty, memory_order_relaxed);
 	info->recover_regions =

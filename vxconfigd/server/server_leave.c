@@ -294,7 +294,14 @@ static bool group_ends_with_leave(const struct group *group)
 
 static bool group_needs_handover(const struct group *group)
 {
-	return group_can_hand_over(group) && !group_ends_with_leave(group);
+	return group_can_hand_over(group) && group->configd->cluster.view->n_member > 1 &&
+	       !group_ends_with_leave(group);
+}
+
+/* T31: the last member closes its groups by leaving (D25), so it only stops their volumes. */
+static bool group_has_last_member(const struct group *group)
+{
+	return group_can_close(group) && group->configd->cluster.view->n_member == 1;
 }
 
 static bool has_group(const struct question *question, bool (*is_fit)(const struct group *group))
@@ -321,7 +328,7 @@ static void transactions_begin(const struct question *question,
 		if (is_fit(group)) {
 			transaction_begin(question, group, verb, NULL);
 		}
-		if (is_fit(group) && verb != INTERNAL_CLOSE) {
+		if (is_fit(group) && verb != INTERNAL_CLOSE && !group_has_last_member(group)) {
 			transactions_keep_mirrors(question, group);
 		}
 	}
@@ -462,6 +469,7 @@ static void permit_grant(struct question *question)
 		transactions_begin(question, group_needs_handover, INTERNAL_HANDOVER);
 		transactions_begin(question, group_ends_with_leave, INTERNAL_BEFORE_CLOSE);
 		transactions_begin(question, group_ends_with_leave, INTERNAL_CLOSE);
+		transactions_begin(question, group_has_last_member, INTERNAL_BEFORE_CLOSE);
 	}
 	(void)check_transactions(question);
 }
