@@ -2,7 +2,11 @@
 /* The master's own plans for hosts that leave and return. */
 #include "vxconfigd/plan/plan_handover.h"
 
+#include <stdlib.h>
+
 #include "base/errors.h"
+#include "base/limits.h"
+#include "base/model/availability.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/handover.h"
@@ -23,15 +27,23 @@ int plan_hand_over(const Vx__Config *config, const struct plan_env *env, const c
 		   bool is_forced, struct plan **out_plan)
 {
 	struct plan_work work = plan_automatic_begin(config, env);
+	const bool is_missing[VX_DISKS_MAX] = { false };
+	struct availability *before = availability_of_volumes(config, is_missing);
 
 	work.flags.force = is_forced;
-	for_each_volume (vol, work.after) {
-		if (handover_takes_volume(work.after, vol, host, plan_disk_is_seen, &work)) {
+	for (size_t i = 0; i < config->n_vol; i++) {
+		Vx__Vol *vol = work.after->vol[i];
+
+		/* R32 has not waited for the users of an unreadable volume, who would refuse its
+		 * stop. */
+		if (before[i].condition == VOLUME_READABLE &&
+		    handover_takes_volume(work.after, vol, host, plan_disk_is_seen, &work)) {
 			volume_stop_until_return(&work, vol);
 		} else if (volume_is_started(vol) && volume_has_maps(work.after, vol)) {
 			plan_quiesce(&work, vol->rid);
 		}
 	}
+	free(before);
 	return plan_automatic_end(&work, handover_begin(work.after, host, plan_disk_is_seen, &work),
 				  out_plan);
 }
