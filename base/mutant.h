@@ -303,6 +303,7 @@
 	X(R35_STARTING, "a host does not leave while Pacemaker is starting another") \
 	X(R36_RECLAIM, "a host that has lost its local state exports its disks again") \
 	X(R32_WAIT, "a node does not leave while others need its disks") \
+	X(R32_LOG, "a node does not leave with the last log of a mirror that is returning") \
 	X(R32_TURN, "one node with exported disks leaves at a time") \
 	X(V194_SCAN, "an I/O error detaches no plex whose disk another node can reach") \
 	X(V194_HUNG, "a disk whose path hangs is not used through another node") \

@@ -71,6 +71,14 @@ static bool plex_avoids(const Vx__Config *config, const Vx__Plex *plex, const bo
 	return true;
 }
 
+static bool mirror_is_returning(const Vx__Plex *plex, bool reattaches)
+{
+	const bool is_due =
+		reattaches && plex_is_detached_by_failure(plex) && !plex->detached_by_command;
+
+	return plex_role(plex) == PLEX_IS_MIRROR && (plex_is_attaching(plex) || is_due);
+}
+
 bool host_is_being_relieved(const Vx__Config *config, const bool *is_missing, const char *host,
 			    const Vx__Vol *vol, bool reattaches)
 {
@@ -79,10 +87,7 @@ bool host_is_being_relieved(const Vx__Config *config, const bool *is_missing, co
 	bool is_relieved = false;
 
 	for_each_plex (plex, config) {
-		const bool is_due = reattaches && plex_is_detached_by_failure(plex) &&
-				    !plex->detached_by_command;
-
-		if (plex_role(plex) != PLEX_IS_MIRROR || !(plex_is_attaching(plex) || is_due)) {
+		if (!mirror_is_returning(plex, reattaches)) {
 			continue;
 		}
 
@@ -95,4 +100,31 @@ bool host_is_being_relieved(const Vx__Config *config, const bool *is_missing, co
 	}
 	free(is_gone);
 	return is_relieved;
+}
+
+static bool volume_has_log_without(const Vx__Config *config, uint64_t vol_rid, const bool *is_gone)
+{
+	for_each_plex (plex, config) {
+		if (plex->vol_rid == vol_rid && plex_is_valid_log(plex) &&
+		    plex_avoids(config, plex, is_gone)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+bool host_has_last_log_for(const Vx__Config *config, const bool *is_missing, const char *host,
+			   const Vx__Plex *plex, bool reattaches)
+{
+	if (plex->since == 0 || !mirror_is_returning(plex, reattaches)) {
+		return false;
+	}
+
+	bool *is_gone = disks_gone_with(config, is_missing, host);
+	const bool has_last = plex_avoids(config, plex, is_gone) &&
+			      volume_has_log_without(config, plex->vol_rid, is_missing) &&
+			      !volume_has_log_without(config, plex->vol_rid, is_gone);
+
+	free(is_gone);
+	return has_last;
 }

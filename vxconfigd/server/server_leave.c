@@ -164,6 +164,14 @@ static void check_group(struct question *question, const Vx__Config *config)
 			    source->name, other_user(question, config, source), vol->name);
 		}
 	}
+	for_each_plex (plex, config) {
+		if (host_has_last_log_for(config, is_missing, host, plex, reattaches) &&
+		    !is_needed[record_index(config, RECORD_VOL, plex->vol_rid)] &&
+		    !LIFE_MUTANT(R32_LOG)) {
+			say(question, "%s/%s is being resynchronized from the log on this node",
+			    group, plex_volume(config, plex)->name);
+		}
+	}
 	free(is_needed);
 	if (host_has_quorum_copies(config, is_missing, host) &&
 	    other_user(question, config, NULL) != NULL) {
