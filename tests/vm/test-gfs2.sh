@@ -120,6 +120,8 @@ vm off n2
 NODES=n1
 wait_for 300 "n1 goes on alone" members_are n1 n1
 wait_for 600 "n1 creates files again" has_files n1 $(($(files_of n1) + 20))
+[ "${IO_WHILE_FENCING:-}" != all ] ||
+	check "the volume went on during the fencing" on n1 'grep "I/O goes on during the fencing" /var/log/vxha/vxiod.log'
 check "n1 saw no error" on n1 'kill $(cat /run/load.pid)'
 check "all $(files_of n1) + $(files_of n2) acknowledged files are there" on n1 \
 	'for journal in /share/files.*; do file-load verify /mnt/volume $journal; done'

@@ -168,6 +168,7 @@ runs_everywhere() {
 # start_vxha [PATTERN]. udev makes seven links for a LUN, and the periodic scan of them all overloads an emulated node.
 # shellcheck disable=SC2120
 start_vxha() {
+	[ -z "${IO_WHILE_FENCING:-}" ] || on_all "echo 'io_while_fencing = $IO_WHILE_FENCING' >>/etc/vxha/vxha.conf" || return
 	on_all "grep -q ^disks /etc/vxha/vxha.conf || echo 'disks = /dev/disk/by-id/${1:-wwn-*}' >>/etc/vxha/vxha.conf; sync" &&
 		add_clone - vxclust ocf:vxha:vxclust && RETRY_PAUSE=5 retry 600 runs_everywhere vxclust
 }
