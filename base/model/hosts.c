@@ -116,7 +116,8 @@ static bool volume_has_log_without(const Vx__Config *config, uint64_t vol_rid, c
 bool host_has_last_log_for(const Vx__Config *config, const bool *is_missing, const char *host,
 			   const Vx__Plex *plex, bool reattaches)
 {
-	if (plex->since == 0 || !mirror_is_returning(plex, reattaches)) {
+	if (plex->since == 0 || !mirror_is_returning(plex, reattaches) ||
+	    !volume_is_started(plex_volume(config, plex))) {
 		return false;
 	}
 

@@ -21,7 +21,8 @@ bool host_has_quorum_copies(const Vx__Config *config, const bool *is_missing, co
  * if the master reattaches failed plexes and is about to do that. */
 bool host_is_being_relieved(const Vx__Config *config, const bool *is_missing, const char *host,
 			    const Vx__Vol *vol, bool reattaches);
-/* Returns true if the plex is such a mirror, and only logs on the host record what it lacks. */
+/* Returns true if the plex is such a mirror of a started volume, and only logs on the host record
+ * what it lacks. */
 bool host_has_last_log_for(const Vx__Config *config, const bool *is_missing, const char *host,
 			   const Vx__Plex *plex, bool reattaches);
 
