@@ -73,7 +73,7 @@ receipts_exceed() {
 }
 
 files_change() {
-	on "$(node_of files-fs)" sh -c 'before=$(ls /srv) && sleep 1 && [ "$(ls /srv)" != "$before" ]'
+	on "$(node_of files-fs)" timeout 20 sh -c 'exec 2>&- && before=$(ls /srv) && sleep 1 && [ "$(ls /srv)" != "$before" ]'
 }
 
 applications_work() {
@@ -115,14 +115,22 @@ group_build() {
 	check "the group is made" on a vxdg -s ${LOCAL:+-o fss} init data $(disk_pairs a $DISKS)
 }
 
+cache_make() {	# cache_make CACHE VOLUME
+	on a sh -ec "vxmake -g data cache $1 cachevolname=$2 autogrow=on maxautogrow=400m; vxcache -g data start $1"
+}
+
 cluster_build() {
 	local examples=$TREE/crm-examples
 
 	group_build
 	check "the volumes are made" on a sh -ec 'vxassist -g data make db 320m layout=mirror exclusive=on
 		vxassist -g data make files 64m layout=mirror exclusive=on
-		vxassist -g data make cachevol 16m layout=mirror
-		vxmake -g data cache pool cachevolname=cachevol autogrow=on maxautogrow=400m; vxcache -g data start pool'
+		vxassist -g data make cachevol 16m layout=mirror'
+	check "the cache is made" cache_make pool cachevol
+	if [ -n "${SLOW_FENCING:-}" ]; then
+		check "files gets a cache of its own" on a vxassist -g data make filescachevol 16m layout=mirror
+		check "... which starts" cache_make filespool filescachevol
+	fi
 	wait_for 30 "they are block devices" on a test -b /dev/vx/dsk/data/db -a -b /dev/vx/dsk/data/files
 	check "the file systems are made" on a sh -ec 'mkfs.ext4 -q -b 4096 /dev/vx/dsk/data/files; mkfs.xfs -q /dev/vx/dsk/data/db
 		mount -o nouuid /dev/vx/dsk/data/db /mnt; install -d -o postgres /mnt/data'
@@ -153,17 +161,34 @@ cluster_recovers() {
 
 # ---- the administrator's work ----
 
-backups_make() {
+backup_make() {	# backup_make DIRECTORY VOLUME... cache=CACHE
 	local type=incremental
 
 	[ $((day % 7)) != 0 ] || type=full
-	mkdir -p "$BACKUPS"
+	mkdir -p "$1"
+	pick $NODES
+	check "$picked makes a backup, which is $type" output_has "\"type\": *\"$type\"" on "$picked" vxbackup -g data --json make "$@"
+	pick $NODES
+	check "$picked finds it equal to the volumes" on "$picked" vxbackup -o compare verify "$1"
+}
+
+# One node makes the copies for a cache. So only services with caches of their own go on while any other node is fenced (V208).
+backups_make() {
 	receipts >"$WORK/backed-up"
-	pick $NODES
-	check "$picked makes a backup, which is $type" output_has "\"type\": *\"$type\"" \
-		on "$picked" vxbackup -g data --json make "$BACKUPS" db files cache=pool
-	pick $NODES
-	check "$picked finds it equal to the volumes" on "$picked" vxbackup -o compare verify "$BACKUPS"
+	if [ -n "${SLOW_FENCING:-}" ]; then
+		backup_make "$BACKUPS" db cache=pool
+		backup_make "$BACKUPS-files" files cache=filespool
+	else
+		backup_make "$BACKUPS" db files cache=pool
+	fi
+}
+
+backups_restore() {
+	if [ -n "${SLOW_FENCING:-}" ]; then
+		on a vxbackup restore "$BACKUPS" db=restored && on a vxbackup restore "$BACKUPS-files" files
+	else
+		on a vxbackup restore "$BACKUPS" db=restored files
+	fi
 }
 
 # A second server runs beside the first, without an address.
@@ -188,7 +213,7 @@ backup_restore() {
 disaster() {
 	check "the cluster and its disks are lost" lab down
 	group_build
-	check "the backups are restored" on a vxbackup restore "$BACKUPS" db=restored files
+	check "the backups are restored" backups_restore
 	wait_for 30 "... and have devices" on a test -b /dev/vx/dsk/data/restored -a -b /dev/vx/dsk/data/files
 	check "PostgreSQL starts in the new cluster, with every row from before the backup" restored_database_is_sound
 	check "the other file system is sound" on a sh -ec 'e2fsck -E journal_only -p /dev/vx/dsk/data/files; e2fsck -fn /dev/vx/dsk/data/files'
