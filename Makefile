@@ -151,6 +151,7 @@ NEED_base := $(L)/libbase.a
 NEED_cpg := $(L)/libcpg.a $(L)/libagent.a $(L)/libbase.a
 NEED_agent := $(L)/libagent.a $(L)/libbase.a
 NEED_volio := $(L)/libvolio.a $(L)/libbase.a
+NEED_ring := $(NEED_volio)
 NEED_vxconfigd := $(L)/libvxconfigd.a $(L)/libbase.a
 NEED_cmd := $(L)/libcmd.a $(NEED_vxconfigd)
 

@@ -105,6 +105,8 @@
 #define VX_HOLE_BYTES (16 * 1024 * 1024) /* V173: the least length of one hole of a long range, */
 #define VX_HOLE_DOUBLINGS 6		 /* and how often that may double */
 #define VX_LANE_LEGS 2048	 /* transfers to disks in flight in one I/O thread */
+#define VX_DISK_THREADS 64	 /* V209: transfers that the pool of one I/O thread makes to one disk at a time, */
+#define VX_LANE_THREADS 1024	 /* ... and to all disks, apart from the first of each */
 #define VX_EXPORTS_MAX 64	 /* disks that one node exports; they fit one packet */
 #define VX_SESSION_DEPTH 32	 /* transfers in flight on one connection to an exported disk */
 #define VX_SESSIONS_MAX 4096	 /* connections that one vxiod serves, */

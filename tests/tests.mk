@@ -148,6 +148,7 @@ check-ansible: ## run the playbooks of the Ansible collection against two nodes
 bench: build stage ## measure the data path and the cluster beside their peers
 	$(Q)tests/bench/bench
 	$(Q)tests/bench/links
+	$(Q)tests/bench/backends
 
 bench-san: build stage ## measure large volumes, a large disk group, instant snapshots, hanging disks, applications, backups and a fencing
 	$(Q)for part in large log group instant disks application; do tests/bench/bench --only $$part || exit; done

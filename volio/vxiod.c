@@ -157,11 +157,30 @@ static unsigned int iod_lane_count(const struct conf *conf)
 	return wanted < VX_LANES_MAX ? wanted : VX_LANES_MAX;
 }
 
+/* V209 */
+static void iod_choose_back_end(struct iod *iod)
+{
+	const char *name = conf_get(iod->conf, CONF_io_backend);
+	struct ring *ring = NULL;
+
+	if (strcmp(name, "auto") == 0) {
+		iod->io_uring_error = ring_create(RING_IO_URING, 1, &ring);
+		ring_destroy(ring);
+	}
+	if (iod->io_uring_error != 0) {
+		log_notice("io_uring cannot be used (%s), so vxiod does its I/O with a pool of threads",
+			   vx_strerror(iod->io_uring_error));
+	}
+	iod->ring_kind = iod->io_uring_error != 0 || strcmp(name, ring_kind_name(RING_THREADS)) == 0 ? RING_THREADS
+												     : RING_IO_URING;
+}
+
 static int iod_start_threads(struct iod *iod)
 {
 	unsigned int lanes = iod_lane_count(iod->conf);
 	int rc = mailbox_open(&iod->box);
 
+	iod_choose_back_end(iod);
 	if (rc == 0) {
 		rc = loop_fd_add(iod->loop, iod->box.event_fd, POLLIN, iod_on_mail, iod);
 	}
@@ -179,12 +198,12 @@ static int iod_start_threads(struct iod *iod)
 		rc = ring_team_create(lanes, &iod->team);
 	}
 	for (; rc == 0 && iod->lanes < lanes; iod->lanes += rc == 0) {
-		rc = lane_start(&iod->box, iod->team, &iod->budget, &iod->lane[iod->lanes]);
+		rc = lane_start(&iod->box, iod->ring_kind, iod->team, &iod->budget, &iod->lane[iod->lanes]);
 	}
 	if (rc != 0) {
 		log_err("cannot start the I/O threads: %s%s", vx_strerror(rc),
-			rc == -ENOSYS || rc == -EPERM || rc == -EACCES
-				? " (vxiod needs io_uring: set the sysctl kernel.io_uring_disabled "
+			iod->ring_kind == RING_IO_URING && (rc == -ENOSYS || rc == -EPERM || rc == -EACCES)
+				? " (set io_backend = auto in vxha.conf; or set the sysctl kernel.io_uring_disabled "
 				  "to 0 or 1, and allow the io_uring system calls in seccomp and "
 				  "SELinux; see vxiod(8))"
 				: "");

@@ -24,6 +24,7 @@
 	X(data_link, "auto", "auto|0|1|2|3|4|5|6|7", "Corosync's link for exported disks; auto = any that works") \
 	X(data_port, "10810", "1-65535", "the TCP port at which this node serves its exported disks") \
 	X(debug, "no", CONF_YES_NO, "debug lines in the log file") \
+	X(io_backend, "auto", "auto|io_uring|threads", "how vxiod does I/O; auto = io_uring where it is allowed") \
 	X(io_threads, "0", "0-8", "I/O threads of vxiod; 0 = one for two CPUs, at most 8") \
 	X(io_timeout_s, "60", "0-86400", "then a mirror that does not answer has failed; 0 = never") \
 	X(mirror_timeout_s, "10", "0-86400", "the same, counted from the answer of another mirror") \

@@ -165,8 +165,10 @@ const char *conf_value_parse(const char *key, const char *form, const char *type
 	if (isdigit((unsigned char)form[0])) {
 		return parse_number(key, form, text, out_value);
 	}
-	for (char *at = strchr(text, '_'); at != NULL; at = strchr(at, '_')) {
-		*at = '-';
+	/* The words of one key are joined either by hyphens or by underscores, and both may be
+	 * typed. */
+	for (char *at = strpbrk(text, "-_"); at != NULL; at = strpbrk(at + 1, "-_")) {
+		*at = strchr(form, '_') != NULL ? '_' : '-';
 	}
 	if (!is_one_of(text, form)) {
 		return "";

@@ -294,7 +294,7 @@ int main(int argc, char **argv)
 		rc = ring_team_create(lanes, &team);
 	}
 	for (unsigned int i = 0; rc == 0 && i < lanes; i++) {
-		rc = lane_start(&box, team, &budget, &lane[i]);
+		rc = lane_start(&box, RING_IO_URING, team, &budget, &lane[i]);
 	}
 	if (rc == 0) {
 		rc = vio_create(lane[0], conf, 0, run, no_mail, no_mail, &run->vio);

@@ -45,11 +45,11 @@ static void ring_complete(struct ring *ring, struct ring_op *op, int result)
 	STAILQ_INSERT_TAIL(&ring->ends, end, link);
 }
 
-int ring_create(unsigned int entries, struct ring **out_ring)
+int ring_create(enum ring_kind kind, unsigned int entries, struct ring **out_ring)
 {
 	struct ring *ring = calloc(1, sizeof(*ring));
 
-	(void)entries;
+	(void)kind, (void)entries;
 	if (ring == NULL) {
 		abort();
 	}

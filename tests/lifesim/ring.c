@@ -158,20 +158,20 @@ void ring_after(struct ring *ring, struct ring_op *op, uint32_t ms)
 
 /* ---- the ring and its thread ---- */
 
-int ring_create(unsigned int entries, struct ring **out_ring)
+int ring_create(enum ring_kind kind, unsigned int entries, struct ring **out_ring)
 {
-	(void)entries;
+	(void)kind, (void)entries;
 	*out_ring = world_alloc(sizeof(**out_ring));
 	STAILQ_INIT(&(*out_ring)->completed);
 	return 0;
 }
 
-int lane_start(struct mailbox *main_box, struct ring_team *team, struct pool_budget *budget,
-	       struct lane **out_lane)
+int lane_start(struct mailbox *main_box, enum ring_kind kind, struct ring_team *team,
+	       struct pool_budget *budget, struct lane **out_lane)
 {
 	int error = lane_create(main_box, budget, out_lane);
 
-	(void)team;
+	(void)kind, (void)team;
 	error = error == 0 ? lane_begin(*out_lane) : error;
 	if (error == 0) {
 		(*out_lane)->ring->lane = *out_lane;

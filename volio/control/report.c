@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
 #include "volio/instant/instant.h"
@@ -420,6 +421,10 @@ Vx__IodReport *report_make(struct iod *iod, const Vx__IodQuery *query)
 
 		report->block_driver = report_text(driver.name);
 		report->block_driver_reason = report_text(driver.reason);
+	}
+	if (query->block_driver) {
+		report->io_backend = report_text(ring_kind_name(iod->ring_kind));
+		report->io_uring_error = report_text(iod->io_uring_error != 0 ? vx_strerror(iod->io_uring_error) : "");
 	}
 	if (query->opens) {
 		report_opens(report, iod, query->dgid);

@@ -98,7 +98,7 @@ void lane_free(struct lane *lane)
 int lane_begin(struct lane *lane)
 {
 	void *zeroes = mmap(NULL, VX_IO_BYTES, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-	int rc = zeroes == MAP_FAILED ? -errno : ring_create(LANE_RING_ENTRIES, &lane->ring);
+	int rc = zeroes == MAP_FAILED ? -errno : ring_create(lane->ring_kind, LANE_RING_ENTRIES, &lane->ring);
 
 	lane->zeroes = zeroes == MAP_FAILED ? NULL : zeroes;
 	if (rc == 0) {

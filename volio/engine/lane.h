@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A lane: one I/O thread with its own io_uring, and the volumes and connections that belong to it.
+ * A lane: one I/O thread with its own ring, and the volumes and connections that belong to it.
  *
  * Everything of a volume that I/O touches is used by its lane only: no lock anywhere. The main
  * thread reaches a lane by calls (lane_call_send); a lane reaches the main thread by mails. V2:
@@ -41,6 +41,7 @@ LIST_HEAD(watch_list, watch);
 
 struct lane {
 	struct ring *ring;
+	enum ring_kind ring_kind;
 	struct ring_team *team;
 	struct mailbox in;
 	struct mailbox *main; /* of the main thread */
@@ -79,8 +80,8 @@ struct lane {
 };
 
 /* Starts a lane, the next one of the team. 0 or -errno. */
-int lane_start(struct mailbox *main_box, struct ring_team *team, struct pool_budget *budget,
-	       struct lane **out_lane);
+int lane_start(struct mailbox *main_box, enum ring_kind kind, struct ring_team *team,
+	       struct pool_budget *budget, struct lane **out_lane);
 /* Ends it; no volume may be left. */
 void lane_stop(struct lane *lane);
 

@@ -17,7 +17,7 @@ static void *lane_main(void *argument)
 	pthread_sigmask(SIG_BLOCK, &all, NULL);
 	pthread_setname_np(pthread_self(), "vxiod-lane");
 	lane->error = lane_begin(lane);
-	if (lane->error == 0) {
+	if (lane->error == 0 && lane->ring_kind == RING_IO_URING) {
 		ring_team_join(lane->team, lane->ring);
 	}
 	pthread_barrier_wait(&lane->started);
@@ -34,8 +34,8 @@ static void *lane_main(void *argument)
 	return NULL;
 }
 
-int lane_start(struct mailbox *main_box, struct ring_team *team, struct pool_budget *budget,
-	       struct lane **out_lane)
+int lane_start(struct mailbox *main_box, enum ring_kind kind, struct ring_team *team,
+	       struct pool_budget *budget, struct lane **out_lane)
 {
 	struct lane *lane;
 	int rc = lane_create(main_box, budget, &lane);
@@ -43,6 +43,7 @@ int lane_start(struct mailbox *main_box, struct ring_team *team, struct pool_bud
 	if (rc != 0) {
 		return rc;
 	}
+	lane->ring_kind = kind;
 	lane->team = team;
 	pthread_barrier_init(&lane->started, NULL, 2);
 	rc = -pthread_create(&lane->thread, NULL, lane_main, lane);

@@ -10,7 +10,8 @@
 static const struct block_driver *const drivers[] = { &block_driver_ublk, &block_driver_loop,
 						      NULL };
 
-const struct block_driver *block_driver_choose(const char *name, char *out_reason)
+const struct block_driver *block_driver_choose(const char *name, bool has_io_uring,
+					       char *out_reason)
 {
 	char reason[VX_REASON_MAX];
 
@@ -19,7 +20,10 @@ const struct block_driver *block_driver_choose(const char *name, char *out_reaso
 		if (strcmp(name, "auto") != 0 && strcmp(name, drivers[i]->name) != 0) {
 			continue;
 		}
-		if (drivers[i]->probe(reason) == 0) {
+		if (drivers[i] == &block_driver_ublk && !has_io_uring) {
+			snprintf(reason, sizeof(reason),
+				 "ublk needs io_uring, which vxiod does not use");
+		} else if (drivers[i]->probe(reason) == 0) {
 			return drivers[i];
 		}
 		snprintf(out_reason, VX_REASON_MAX, "%s", reason);

@@ -651,7 +651,7 @@ static int block_start(struct iod *iod, void **out_front)
 		return rc;
 	}
 	front->iod = iod;
-	front->driver = block_driver_choose(name, reason);
+	front->driver = block_driver_choose(name, iod->ring_kind == RING_IO_URING, reason);
 	if (front->driver == NULL) {
 		snprintf(front->trouble, sizeof(front->trouble), "vxha.conf says block_driver = %s, but %.300s", name, reason);
 		log_err("volumes get no block devices: %s", front->trouble);

@@ -113,7 +113,9 @@ static void fuse_mount_run(struct worker_job *job)
 			device->file_system = mounts_device(device->path);
 			device->spare = mount_spare_make(device->path);
 			fuse_queues_free(device->queues); /* of an earlier try */
-			device->queues = fuse_queues_open(device->fd, device->path);
+			device->queues = device->front->iod->ring_kind == RING_IO_URING
+						 ? fuse_queues_open(device->fd, device->path)
+						 : NULL;
 			if (device->link_path[0] == '\0' ||
 			    place_link(path_device_dir(), device->link_path, device->link_reason) == 0) {
 				device->link_reason[0] = '\0';

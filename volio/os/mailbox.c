@@ -85,6 +85,6 @@ static void mailbox_on_event(struct ring_op *op, int result)
 void mailbox_listen(struct mailbox *box, struct ring *ring)
 {
 	box->ring = ring;
-	box->listen = (struct ring_op){ .done = mailbox_on_event };
+	box->listen = (struct ring_op){ .done = mailbox_on_event, .polls = true };
 	ring_read(ring, &box->listen, box->event_fd, &box->event, sizeof(box->event), 0);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_uring, met here only: one ring of one I/O thread, one io_uring_enter for a round.
+ * The asynchronous I/O of one I/O thread, by io_uring or by epoll and a pool of threads (V209).
  *
  * An operation is part of the object it serves; done() is called in the ring's thread with the
  * result (0 or more, or -errno), after which the operation may be used again. Buffers, vectors and
@@ -10,6 +10,7 @@
 #define VX_VOLIO_RING_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 #include <sys/socket.h>
 #include <sys/uio.h>
@@ -19,10 +20,20 @@ struct ring;
 struct ring_op {
 	void (*done)(struct ring_op *op, int result);
 	bool blocks; /* a read or write that the kernel would make this thread wait for: a worker does it */
+	bool polls;  /* The file of this ring_read() is no disk: it has O_NONBLOCK, and poll() tells when it has data. */
+	uint32_t entry; /* belongs to the ring */
 };
 
+enum ring_kind { RING_IO_URING, RING_THREADS };
+
+/* Returns the value of io_backend in vxha.conf that stands for the kind. */
+static inline const char *ring_kind_name(enum ring_kind kind)
+{
+	return kind == RING_IO_URING ? "io_uring" : "threads";
+}
+
 /* To be called by the thread that will use it. 0 or -errno. */
-int ring_create(unsigned int entries, struct ring **out_ring);
+int ring_create(enum ring_kind kind, unsigned int entries, struct ring **out_ring);
 void ring_destroy(struct ring *ring);
 /* Submits what was prepared and waits for at least one completion; look: it may look for one before it sleeps. 0 or
  * -errno. */
@@ -44,11 +55,13 @@ void ring_unregister(struct ring *ring, const void *memory);
 void ring_file_get(struct ring *ring, int fd);
 void ring_file_put(struct ring *ring, int fd);
 
+/* The file of each operation must stay open until done(). */
 void ring_read(struct ring *ring, struct ring_op *op, int fd, void *data, uint32_t length,
 	       uint64_t offset);
 /* durable: the data is on stable storage when done (RWF_DSYNC). */
 void ring_write(struct ring *ring, struct ring_op *op, int fd, const void *data, uint32_t length,
 		uint64_t offset, int durable);
+/* The next two are for a file with O_NONBLOCK that has no offsets, such as /dev/fuse. */
 void ring_readv(struct ring *ring, struct ring_op *op, int fd, const struct iovec *vector,
 		uint32_t count);
 void ring_writev(struct ring *ring, struct ring_op *op, int fd, const struct iovec *vector,

@@ -6,7 +6,7 @@
  *   home    prepares it in a loan --mail--+                      +--> done()
  *   helper                                +--> submits it --mail-+
  *
- * The mails of a round go together. Of ring.c only, but for the team as a whole; a mate is used by the thread of its ring.
+ * The mails of a round go together. Of ring_uring.c only, but for the team as a whole; a mate is used by the thread of its ring.
  */
 #ifndef VX_VOLIO_RING_TEAM_H
 #define VX_VOLIO_RING_TEAM_H
@@ -35,7 +35,7 @@ struct ring_entry *ring_mate_lend(struct ring_mate *mate, struct ring_op *op, si
 /* The round is over: what was lent in it, and what has ended for others, is sent. */
 void ring_mate_send(struct ring_mate *mate);
 
-/* ring.c */
+/* ring_uring.c */
 void ring_set_mate(struct ring *ring, struct ring_mate *mate);
 void ring_take(struct ring *ring, struct ring_op *op, const struct ring_entry *prepared);
 

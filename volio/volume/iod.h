@@ -66,6 +66,8 @@ struct iod {
 	struct worker *worker;
 	struct lane *lane[VX_LANES_MAX];
 	unsigned int lanes;
+	enum ring_kind ring_kind;
+	int io_uring_error; /* V209: why vxiod has fallen back to threads, or 0 */
 	struct ring_team *team;
 	struct pool_budget budget;
 	struct iodisk_set disks;

@@ -42,18 +42,7 @@ write_is_queued() {
 	on sh -c 'grep -q "^State:.*stopped" /proc/$(pgrep -x hangdisk)/status'
 }
 
-# A seccomp filter answers io_uring_setup(), number 425 on every architecture, with EPERM.
-without_io_uring() {
-	on python3 -c '
-import ctypes, os, struct, sys
-steps = [(0x20, 0, 0, 0), (0x15, 0, 1, 425), (6, 0, 0, 0x50001), (6, 0, 0, 0x7fff0000)]
-code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *step) for step in steps))
-assert ctypes.CDLL(None).prctl(22, 2, struct.pack("HP", len(steps), ctypes.addressof(code))) == 0
-os.execvp(sys.argv[1], sys.argv[1:])' "$@" 2>&1
-}
-
 lab_start 1 --disks 3 --size 32
-check "without io_uring vxiod names the settings" fails_with "kernel.io_uring_disabled.*seccomp" without_io_uring vxiod
 check "vxiod starts" on vxiod
 
 echo "# claims (V59)"

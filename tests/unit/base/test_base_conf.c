@@ -108,6 +108,8 @@ static const struct {
 	{ "fencing = \"Unsafe_None\"", CONF_fencing, "unsafe-none" },
 	{ "fencing = unsafe\xe2\x80\x93none", CONF_fencing, "unsafe-none" },
 	{ "disk-identity = NODE", CONF_disk_identity, "node" },
+	{ "io_backend = io_uring", CONF_io_backend, "io_uring" },
+	{ "io_backend = IO-URING", CONF_io_backend, "io_uring" },
 	{ "io_threads = \\\n +04", CONF_io_threads, "4" },
 	{ "io_timeout_s = 90.0", CONF_io_timeout_s, "90" },
 	{ "io_timeout_s = 90s", CONF_io_timeout_s, "90" },

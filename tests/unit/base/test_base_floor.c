@@ -145,7 +145,8 @@ START_TEST(conf_missing_is_told)
 			 "block_driver=auto, disks=/dev/disk/by-id/*, disk_identity=wwid, "
 			 "fencing=pacemaker, io_while_fencing=exclusive, "
 			 "data_encryption=auto, data_link=auto, data_port=10810, "
-			 "debug=no, io_threads=0, io_timeout_s=60, mirror_timeout_s=10, "
+			 "debug=no, io_backend=auto, io_threads=0, "
+			 "io_timeout_s=60, mirror_timeout_s=10, "
 			 "outage_wait_s=600, punch_holes=yes, auto_reattach=yes, "
 			 "disk_heartbeat=yes, hot_relocation=yes, relocation_delay_s=600, "
 			 "resync_slow_ms=0, dirty_max_mib=32768, realtime=yes");

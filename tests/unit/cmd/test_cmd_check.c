@@ -77,9 +77,15 @@ static const struct {
 	{ "'/root':false", "skipped:user", "as root" },
 
 	/* the node */
-	{ "'/kernel':{'io_uring':'denied','io_uring_disabled':'2'}", "error:kernel.io_uring",
-	  "kernel.io_uring_disabled=1" },
-	{ "'/kernel/io_uring':'denied'", "error:kernel.io_uring", "seccomp" },
+	{ "'/kernel/io_uring':'denied'", "",
+	  "is threads, because io_uring cannot be used (denied)" },
+	{ "'/kernel/io_uring':'denied','/conf/io_backend':'io_uring'", "error:kernel.io_uring",
+	  "io_backend = auto" },
+	{ "'/conf/io_backend':'threads'", "", "is threads, as set in vxha.conf" },
+	{ "'/conf/io_backend':'threads','/vxiod/io_backend':'io_uring'", "",
+	  "io_uring is available, and is the I/O back end" },
+	{ "'/vxiod/io_backend':'threads','/vxiod/io_uring_error':'confined'", "",
+	  "is threads, because io_uring cannot be used (confined)" },
 	{ "'/kernel':{'fuse':'none','loop':'none'}", "error:kernel.fuse warning:kernel.loop",
 	  "modprobe fuse" },
 	{ "'/vxiod/block_driver':'ublk'", "", "Block devices are made by ublk." },

@@ -23,9 +23,9 @@ static void hand_keep(struct ring_op *op, enum hand_kind kind, int fd, uint64_t 
 	hand.op[hand.ops++] = (struct hand_op){ op, kind, fd, offset, length, durable, NULL };
 }
 
-int ring_create(unsigned int entries, struct ring **out_ring)
+int ring_create(enum ring_kind kind, unsigned int entries, struct ring **out_ring)
 {
-	(void)entries;
+	(void)kind, (void)entries;
 	*out_ring = NULL;
 	return 0;
 }

@@ -87,7 +87,8 @@ bool loop_driver_is_opening(const void *state, pid_t pid);
  * one does not work, it returns NULL and the reason. Otherwise the reason says why "auto" has
  * passed over a better driver, or is empty.
  */
-const struct block_driver *block_driver_choose(const char *name, char *out_reason);
+const struct block_driver *block_driver_choose(const char *name, bool has_io_uring,
+					       char *out_reason);
 /* Removes the block devices that a killed vxiod has left, with their nodes. */
 void block_drivers_cleanup(void);
 

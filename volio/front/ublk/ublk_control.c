@@ -68,7 +68,7 @@ static int control_call(uint32_t number, struct ublk_command command, uint32_t l
 {
 	int fd = open(UBLK_CONTROL_PATH, O_RDWR | O_CLOEXEC);
 	struct ring *ring;
-	int rc = fd < 0 ? -errno : ring_create(CONTROL_RING_ENTRIES, &ring);
+	int rc = fd < 0 ? -errno : ring_create(RING_IO_URING, CONTROL_RING_ENTRIES, &ring);
 
 	if (rc == 0) {
 		command.queue = UBLK_NO_QUEUE;

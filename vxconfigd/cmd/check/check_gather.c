@@ -58,15 +58,11 @@ static void add_open(struct json_object *facts, const char *key, int fd)
 static void probe_kernel(const struct probe *probe, struct json_object *facts)
 {
 	struct io_uring_params params = { 0 };
-	char disabled[8];
 
 	(void)probe;
 	add_open(facts, "io_uring", (int)syscall(SYS_io_uring_setup, 1, &params));
 	add_open(facts, "fuse", open("/dev/fuse", O_RDWR | O_CLOEXEC));
 	add_open(facts, "loop", open("/dev/loop-control", O_RDWR | O_CLOEXEC));
-	if (sysfs_read("/proc/sys/kernel", "io_uring_disabled", disabled, sizeof(disabled))) {
-		fact_set_text(facts, "io_uring_disabled", "%s", disabled);
-	}
 }
 
 /* ---- vxha.conf ---- */
@@ -122,6 +118,7 @@ static void probe_conf(const struct probe *probe, struct json_object *facts)
 	}
 	fact_set_text(facts, "fencing", "%s", conf_get(conf, CONF_fencing));
 	fact_set_text(facts, "data_link", "%s", conf_get(conf, CONF_data_link));
+	fact_set_text(facts, "io_backend", "%s", conf_get(conf, CONF_io_backend));
 	fact_set_number(facts, "io_timeout_s", conf_get_number(conf, CONF_io_timeout_s));
 	fact_set_number(facts, "mirror_timeout_s", conf_mirror_timeout_s(conf));
 	fact_set_text(facts, "patterns", "%s", conf_get(conf, CONF_disks));
@@ -199,7 +196,7 @@ static int ask_membership(struct ipc_call *call, struct json_object *facts)
 	return rc;
 }
 
-/* The vxiod of an earlier release leaves both fields empty. */
+/* The vxiod of an earlier release leaves the fields empty that it does not know. */
 static int ask_block_driver(struct ipc_call *call, struct json_object *facts)
 {
 	Vx__IodQuery query = VX__IOD_QUERY__INIT;
@@ -218,6 +215,8 @@ static int ask_block_driver(struct ipc_call *call, struct json_object *facts)
 		fact_set_text(facts, "block_driver", "%s", answer->iod_report->block_driver);
 		fact_set_text(facts, "block_driver_reason", "%s",
 			      answer->iod_report->block_driver_reason);
+		fact_set_text(facts, "io_backend", "%s", answer->iod_report->io_backend);
+		fact_set_text(facts, "io_uring_error", "%s", answer->iod_report->io_uring_error);
 	}
 	vx__ipc__free_unpacked(answer, NULL);
 	return 0;

@@ -5,13 +5,13 @@
  * could not be gathered has "failure", and "not_run" if its program could not be started.
  *
  *	root		whether the caller is root; if not, there is nothing else
- *	kernel		io_uring, fuse, loop: "" or why it cannot be used; io_uring_disabled
+ *	kernel		io_uring, fuse, loop: "" or why it cannot be used
  *	conf		file, error, missing, warnings[], fencing, patterns, devices, changed_s,
- *			io_timeout_s, mirror_timeout_s
+ *			io_timeout_s, mirror_timeout_s, io_backend
  *	vxclustd, vxconfigd, vxiod
  *			running, error (it does not answer), replaced, started_s
  *	vxclustd	also state, reason, detail, protocol, members[name, protocol_max]
- *	vxiod		also block_driver, block_driver_reason
+ *	vxiod		also block_driver, block_driver_reason, io_backend, io_uring_error
  *	storage		groups[name, disabled], nodes[], silent_nodes[],
  *			disks[name, group, missing_on[], multipath, paths, paths_up, failover_s]
  *	corosync, pacemaker, sbd

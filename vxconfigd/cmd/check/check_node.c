@@ -7,6 +7,33 @@
 /* vxclustd comes first, because a machine without a cluster does not run it. */
 static const char *const daemon_name[] = { "vxclustd", "vxconfigd", "vxiod" };
 
+/* V209: a running vxiod tells its back end. Otherwise this names the one that it would choose. */
+static void check_back_end(struct check *check, const char *refusal)
+{
+	const struct json_object *conf = fact_get(check->facts, "conf");
+	const struct json_object *vxiod = fact_get(check->facts, "vxiod");
+	const bool has_told = !fact_is(vxiod, "io_backend", "");
+	const char *error = has_told ? fact_text(vxiod, "io_uring_error") : refusal;
+
+	if (refusal[0] != '\0' && fact_is(conf, "io_backend", "io_uring")) {
+		check_add(check, CHECK_ERROR, "kernel.io_uring",
+			  "io_uring cannot be used (%s), and vxha.conf demands it, so vxiod does "
+			  "not start.",
+			  refusal);
+		check_remedy(check, "Set io_backend = auto in vxha.conf.");
+	} else if (error[0] != '\0') {
+		check_add(check, CHECK_OK, "kernel.io_uring",
+			  "The I/O back end is threads, because io_uring cannot be used (%s).",
+			  error);
+	} else if (fact_is(has_told ? vxiod : conf, "io_backend", "threads")) {
+		check_add(check, CHECK_OK, "kernel.io_uring",
+			  "The I/O back end is threads, as set in vxha.conf.");
+	} else {
+		check_add(check, CHECK_OK, "kernel.io_uring",
+			  "io_uring is available, and is the I/O back end.");
+	}
+}
+
 static void check_kernel(struct check *check)
 {
 	const struct json_object *kernel = fact_get(check->facts, "kernel");
@@ -17,19 +44,7 @@ static void check_kernel(struct check *check)
 		check_remedy(check, "Look for hung tasks with dmesg.");
 		return;
 	}
-	if (fact_is(kernel, "io_uring", "")) {
-		check_add(check, CHECK_OK, "kernel.io_uring", "io_uring is available.");
-	} else {
-		check_add(check, CHECK_ERROR, "kernel.io_uring",
-			  "io_uring cannot be used (%s), so vxiod does not start.",
-			  fact_text(kernel, "io_uring"));
-		check_remedy(check, "%s",
-			     fact_number(kernel, "io_uring_disabled") == 2
-				     ? "Set kernel.io_uring_disabled=1 in /etc/sysctl.d and run "
-				       "sysctl --system."
-				     : "Use a kernel with CONFIG_IO_URING, and no seccomp filter "
-				       "that forbids it.");
-	}
+	check_back_end(check, fact_text(kernel, "io_uring"));
 	if (!fact_is(kernel, "fuse", "")) {
 		check_add(check, CHECK_ERROR, "kernel.fuse",
 			  "/dev/fuse cannot be opened (%s), so volumes get no devices in /dev/vx.",

@@ -1,0 +1,307 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* V209: both back ends of a ring give the same results, and a disk that hangs holds up no other. */
+#include "volio/os/ring.h"
+
+#include <check.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "base/limits.h"
+#include "base/loop.h"
+#include "tests/unit/lib/suite.h"
+#include "volio/os/mailbox.h"
+
+#define HANGING_DISKS (VX_LANE_THREADS / VX_DISK_THREADS + 2)
+#define FLUSHES_PER_DISK (VX_DISK_THREADS + 5)
+#define PIECES 300
+#define PIECE_BYTES 5001
+
+struct call {
+	struct ring_op op;
+	int result;
+	unsigned int order; /* 0: it has not ended */
+};
+
+static struct ring *ring;
+static unsigned int ends;
+static atomic_int first_hanging_fd = INT32_MAX;
+static atomic_uint hanging;
+
+/* No file that a unit test can make hangs in a flush, so this replaces the call of the C library.
+ */
+int fdatasync(int fildes)
+{
+	hanging += fildes >= first_hanging_fd;
+	while (fildes >= first_hanging_fd) {
+		usleep(200000);
+	}
+	return (int)syscall(SYS_fdatasync, fildes);
+}
+
+static void call_on_done(struct ring_op *op, int result)
+{
+	struct call *call = (struct call *)op;
+
+	ck_assert_uint_eq(call->order, 0);
+	call->result = result;
+	call->order = ++ends;
+}
+
+static struct ring_op *begin(struct call *call)
+{
+	*call = (struct call){ .op.done = call_on_done };
+	return &call->op;
+}
+
+static int result_of(const struct call *call)
+{
+	while (call->order == 0) {
+		ck_assert_int_eq(ring_wait(ring, false), 0);
+		ring_dispatch(ring);
+	}
+	return call->result;
+}
+
+static void turn_for(uint32_t ms)
+{
+	struct call timer;
+
+	ring_after(ring, begin(&timer), ms);
+	ck_assert_int_eq(result_of(&timer), -ETIME);
+}
+
+static void ring_make(int kind)
+{
+	ck_assert_int_eq(ring_create((enum ring_kind)kind, 64, &ring), 0);
+}
+
+static void ring_end(void)
+{
+	ring_destroy(ring);
+}
+
+START_TEST(timers_end_in_order_and_never_early)
+{
+	const uint64_t began_ms = clock_ms();
+	struct call late, early, middle;
+
+	ring_make(_i);
+	ring_after(ring, begin(&late), 600);
+	ring_after(ring, begin(&early), 0);
+	ring_after(ring, begin(&middle), 300);
+	ck_assert_int_eq(result_of(&late), -ETIME);
+	ck_assert_uint_ge(clock_ms() - began_ms, 599);
+	ck_assert(early.order == 1 && middle.order == 2);
+}
+END_TEST
+
+START_TEST(a_disk_is_written_flushed_punched_and_read)
+{
+	const int fd = memfd_create("disk", 0);
+	char data[8];
+	struct call call;
+
+	ring_make(_i);
+	ring_write(ring, begin(&call), fd, "abcdef", 6, 4096, true);
+	ck_assert_int_eq(result_of(&call), 6);
+	ring_flush(ring, begin(&call), fd);
+	ck_assert_int_eq(result_of(&call), 0);
+	ring_fallocate(ring, begin(&call), fd, FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE, 4097, 2);
+	ck_assert_int_eq(result_of(&call), 0);
+	ring_read(ring, begin(&call), fd, data, sizeof(data), 4096);
+	ck_assert_int_eq(result_of(&call), 6);
+	ck_assert_mem_eq(data, "a\0\0def", 6);
+	ring_flush(ring, begin(&call), -1);
+	ck_assert_int_eq(result_of(&call), -EBADF);
+}
+END_TEST
+
+START_TEST(a_large_message_crosses_a_small_socket)
+{
+	static uint8_t sent[PIECES * PIECE_BYTES], received[sizeof(sent)];
+	struct iovec vector[PIECES];
+	const struct msghdr message = { .msg_iov = vector, .msg_iovlen = PIECES };
+	struct call send, receive, answer;
+	int fd[2];
+	char letter = 0;
+
+	for (size_t i = 0; i < sizeof(sent); i++) {
+		sent[i] = (uint8_t)(i % 251);
+	}
+	for (size_t i = 0; i < PIECES; i++) {
+		vector[i] = (struct iovec){ sent + i * PIECE_BYTES, PIECE_BYTES };
+	}
+	ring_make(_i);
+	ck_assert_int_eq(socketpair(AF_UNIX, SOCK_STREAM, 0, fd), 0);
+	ring_receive(ring, begin(&answer), fd[0], &letter, 1, false);
+	ring_send(ring, begin(&send), fd[0], &message);
+	turn_for(10);
+	ck_assert_uint_eq(send.order, 0);
+	ring_receive(ring, begin(&receive), fd[1], received, sizeof(received), true);
+	ck_assert_int_eq(result_of(&receive), sizeof(sent));
+	ck_assert_int_eq(result_of(&send), sizeof(sent));
+	ck_assert_mem_eq(received, sent, sizeof(sent));
+	ck_assert_int_eq(write(fd[1], "x", 1), 1);
+	ck_assert_int_eq(result_of(&answer), 1);
+}
+END_TEST
+
+/* The second round has the same descriptors again. */
+START_TEST(a_shutdown_ends_what_waits)
+{
+	static char data[1 << 16];
+
+	ring_make(_i);
+	for (int round = 0; round < 2; round++) {
+		struct call receive, room;
+		int fd[2];
+
+		ck_assert_int_eq(socketpair(AF_UNIX, SOCK_STREAM, 0, fd), 0);
+		while (send(fd[0], data, sizeof(data), MSG_DONTWAIT) > 0) {
+		}
+		ck_assert_int_eq(write(fd[1], "abc", 3), 3);
+		ring_receive(ring, begin(&receive), fd[0], data, 10, true);
+		ring_wait_writable(ring, begin(&room), fd[0]);
+		turn_for(10);
+		ck_assert(receive.order == 0 && room.order == 0);
+		shutdown(fd[0], SHUT_RDWR);
+		ck_assert_int_eq(result_of(&receive), 3);
+		ck_assert_int_gt(result_of(&room), 0);
+		close(fd[0]);
+		close(fd[1]);
+	}
+}
+END_TEST
+
+START_TEST(a_cancelled_read_takes_nothing)
+{
+	char letter = 0;
+	const struct iovec vector = { &letter, 1 };
+	struct call cancelled, kept;
+	int fd[2];
+
+	ring_make(_i);
+	ck_assert_int_eq(pipe2(fd, O_NONBLOCK), 0);
+	ring_readv(ring, begin(&cancelled), fd[0], &vector, 1);
+	ring_readv(ring, begin(&kept), fd[0], &vector, 1);
+	turn_for(10);
+	ring_cancel(ring, &cancelled.op);
+	ring_cancel(ring, &cancelled.op);
+	ck_assert_int_eq(result_of(&cancelled), -ECANCELED);
+	ring_cancel(ring, &cancelled.op);
+	turn_for(10);
+	ck_assert_int_eq(write(fd[1], "x", 1), 1);
+	ck_assert_int_eq(result_of(&kept), 1);
+	ck_assert_int_eq(letter, 'x');
+}
+END_TEST
+
+static void mail_on_arrived(struct mail *mail)
+{
+	(void)mail;
+	ends++;
+}
+
+START_TEST(mail_wakes_the_ring)
+{
+	struct mail mail = { .fn = mail_on_arrived };
+	struct mailbox box;
+
+	ring_make(_i);
+	ck_assert_int_eq(mailbox_open(&box), 0);
+	mailbox_listen(&box, ring);
+	turn_for(10);
+	ends = 0;
+	mailbox_post(&box, &mail);
+	while (ends == 0) {
+		ck_assert_int_eq(ring_wait(ring, false), 0);
+		ring_dispatch(ring);
+	}
+}
+END_TEST
+
+START_TEST(hanging_disks_hold_up_no_other)
+{
+	static struct call flush[HANGING_DISKS][FLUSHES_PER_DISK];
+	const unsigned int limit =
+		VX_LANE_THREADS + HANGING_DISKS - VX_LANE_THREADS / VX_DISK_THREADS;
+	struct call call;
+
+	ring_make(RING_THREADS);
+
+	const int sound = memfd_create("sound", 0);
+
+	first_hanging_fd = sound + 1;
+	for (int disk = 0; disk < HANGING_DISKS; disk++) {
+		const int fd = memfd_create("hanging", 0);
+
+		ck_assert_int_gt(fd, sound);
+		for (int i = 0; i < FLUSHES_PER_DISK; i++) {
+			ring_flush(ring, begin(&flush[disk][i]), fd);
+		}
+		while (disk == 0 && hanging < VX_DISK_THREADS) {
+			turn_for(50);
+		}
+		ck_assert(disk > 0 || hanging == VX_DISK_THREADS);
+	}
+	ring_flush(ring, begin(&call), sound);
+	ck_assert_int_eq(result_of(&call), 0);
+	while (hanging < limit) {
+		turn_for(50);
+	}
+	turn_for(50);
+	ck_assert_uint_eq(hanging, limit);
+	first_hanging_fd = INT32_MAX;
+	for (int i = 0; i < HANGING_DISKS * FLUSHES_PER_DISK; i++) {
+		ck_assert_int_eq(result_of(&flush[i / FLUSHES_PER_DISK][i % FLUSHES_PER_DISK]), 0);
+	}
+}
+END_TEST
+
+/* A lost wake-up would leave one of these bursts waiting for ever. */
+START_TEST(no_transfer_is_forgotten)
+{
+	const int fd = memfd_create("disk", 0);
+	struct call call[7];
+
+	ring_make(RING_THREADS);
+	for (unsigned int round = 0; round < 10000; round++) {
+		const unsigned int count = 1 + round % VX_COUNT_OF(call);
+
+		for (unsigned int i = 0; i < count; i++) {
+			ring_write(ring, begin(&call[i]), fd, "x", 1, i, false);
+		}
+		for (unsigned int i = 0; i < count; i++) {
+			ck_assert_int_eq(result_of(&call[i]), 1);
+		}
+	}
+}
+END_TEST
+
+int main(void)
+{
+	Suite *suite = suite_create("ring");
+	TCase *all = tcase_create("all");
+	const int first = ring_create(RING_IO_URING, 1, &ring) == 0 ? RING_IO_URING : RING_THREADS;
+
+	ring_end();
+	tcase_add_checked_fixture(all, NULL, ring_end);
+	tcase_set_timeout(all, 60);
+	tcase_add_loop_test(all, timers_end_in_order_and_never_early, first, RING_THREADS + 1);
+	tcase_add_loop_test(all, a_disk_is_written_flushed_punched_and_read, first,
+			    RING_THREADS + 1);
+	tcase_add_loop_test(all, a_large_message_crosses_a_small_socket, first, RING_THREADS + 1);
+	tcase_add_loop_test(all, a_shutdown_ends_what_waits, first, RING_THREADS + 1);
+	tcase_add_loop_test(all, a_cancelled_read_takes_nothing, first, RING_THREADS + 1);
+	tcase_add_loop_test(all, mail_wakes_the_ring, first, RING_THREADS + 1);
+	tcase_add_test(all, hanging_disks_hold_up_no_other);
+	tcase_add_test(all, no_transfer_is_forgotten);
+	suite_add_tcase(suite, all);
+	return suite_run(suite);
+}
