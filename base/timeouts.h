@@ -212,6 +212,7 @@
 #define VX_HOLE_POLL_MS 5	 /* ... and one that waits for another thread's looks again; divides VX_DISK_SCAN_MS */
 #define VX_DRL_TICK_MS 500	 /* dirty regions are looked at for clearing */
 #define VX_DRL_AGE_TICKS 8	 /* a region without a write for that long is cleared */
+#define VX_DRL_KEEP_TICKS 64	 /* V122: ... or for up to so long, while writes keep waiting for marks */
 #define VX_LINK_SILENT_MS 5000	 /* V189: a data link without an answer for so long is down */
 #define VX_PATH_SILENT_MS 1500	 /* V197: a connection without an answer for so long ends, and another link is tried */
 #define VX_PATH_ERRORS_MS 1000	 /* ... the same for a link on which handshakes have failed for so long */

@@ -139,17 +139,35 @@ static bool drl_mark(struct drl *drl, uint32_t region)
 	return false;
 }
 
-void drl_allow_span(struct drl *drl, uint32_t regions)
+static void drl_raise_span_max(struct drl *drl, uint32_t regions)
 {
 	while (2 * drl->span_max <= regions) {
 		drl->span_max *= 2;
 	}
 }
 
+void drl_allow_span(struct drl *drl, uint32_t regions)
+{
+	drl_raise_span_max(drl, regions);
+	drl->ahead_step = MIN(DRL_AHEAD_STEP, drl->span_max / 2);
+}
+
+void drl_allow_more(struct drl *drl, uint32_t regions, uint32_t keep_ticks)
+{
+	drl_raise_span_max(drl, regions);
+	drl->keep_ticks_max = keep_ticks;
+}
+
 /* Above half of the limit (V51) the writes are spread too widely for larger marks to help. */
 static bool drl_has_room(const struct drl *drl)
 {
 	return drl->most == drl->regions || drl->marked <= drl->most / 2;
+}
+
+static void drl_narrow(struct drl *drl)
+{
+	drl->span = 1;
+	drl->keep_ticks = 0;
 }
 
 void drl_widen(struct drl *drl, uint32_t *first, uint32_t *last)
@@ -161,9 +179,13 @@ void drl_widen(struct drl *drl, uint32_t *first, uint32_t *last)
 	if (drl->misses >= VX_DRL_MISSES_MANY) {
 		bool are_many = drl->misses > drl->writes / DRL_MISS_FRACTION;
 
-		drl->span = !drl_has_room(drl)			? 1 :
-			    are_many && drl->span < drl->span_max ? 2 * drl->span :
-								    drl->span;
+		if (!drl_has_room(drl)) {
+			drl_narrow(drl);
+		} else if (are_many && drl->span < drl->span_max) {
+			drl->span *= 2;
+		} else if (are_many) {
+			drl->keep_ticks = MIN(2 * MAX(drl->keep_ticks, drl->age_ticks), drl->keep_ticks_max);
+		}
 		drl->writes = drl->misses = 0;
 	}
 	*first -= *first % drl->span;
@@ -173,7 +195,7 @@ void drl_widen(struct drl *drl, uint32_t *first, uint32_t *last)
 /* The marks end at a multiple of the step, so that one log write serves a whole step. */
 bool drl_mark_ahead(struct drl *drl, uint32_t region)
 {
-	const uint32_t step = MIN(DRL_AHEAD_STEP, drl->span_max / 2), pending = drl->pending.count;
+	const uint32_t step = drl->ahead_step, pending = drl->pending.count;
 
 	if (step == 0 || region == 0 || drl->state[region - 1] == DRL_CLEAN || drl->broken || !drl_has_room(drl)) {
 		return false;
@@ -246,7 +268,7 @@ static void drl_choose_by_age(struct drl *drl, struct drl_effects *effects)
 	if (drl->flush_busy || drl->broken || drl->marked == 0) {
 		return;
 	}
-	drl->flush_busy = effects->flush = drl_choose(drl, drl->age_ticks, drl->regions);
+	drl->flush_busy = effects->flush = drl_choose(drl, MAX(drl->age_ticks, drl->keep_ticks), drl->regions);
 }
 
 /* V51: near the limit regions are cleared without waiting for a tick, those first that were not written since the last. */
@@ -362,7 +384,9 @@ void drl_step(struct drl *drl, enum drl_event event, struct drl_effects *out_eff
 	case DRL_TICK:
 		drl->tick++;
 		drl->writes = drl->misses = 0;
-		drl->span = drl->marked > 0 ? drl->span : 1;
+		if (drl->marked == 0) {
+			drl_narrow(drl);
+		}
 		drl_choose_by_age(drl, out_effects);
 		break;
 	case DRL_LOG_DONE:

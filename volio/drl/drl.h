@@ -81,6 +81,8 @@ struct drl {
 	uint32_t most;	 /* V51: no more are to be marked; the caller may set it. At first there is no limit */
 	uint32_t marked; /* bits set in bits */
 	uint32_t span, span_max; /* V122: a write marks an aligned group of so many regions */
+	uint32_t keep_ticks, keep_ticks_max; /* V122: a mark stays at least so long */
+	uint32_t ahead_step;	 /* V181: so many regions are marked ahead at a time */
 	uint32_t writes, misses; /* since the last tick, or since the span has grown */
 	uint32_t log_ms;	 /* V122: what the last log write has taken; the caller sets it */
 	struct changes changes; /* V38: goes to disk with the bits */
@@ -97,6 +99,8 @@ bool drl_has_marks(const struct drl *drl, uint32_t first, uint32_t end);
 
 /* V122: from now on the span may grow up to so many regions. */
 void drl_allow_span(struct drl *drl, uint32_t regions);
+/* V122: allows a larger span, and marks that stay for up to so many ticks. The marks ahead do not grow with that. */
+void drl_allow_more(struct drl *drl, uint32_t regions, uint32_t keep_ticks);
 /* Gives a write the regions that it is to mark. Call this before drl_begin(). */
 void drl_widen(struct drl *drl, uint32_t *first, uint32_t *last);
 /* V181: a write covers the first byte of this region. Returns true if it has got marks ahead, which need DRL_POLL. */

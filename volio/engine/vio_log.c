@@ -27,6 +27,7 @@
 
 /* V122: one mark covers at most this fraction of a volume, and so many bytes. */
 #define SPAN_FRACTION 64
+#define SPAN_FRACTION_SHARED 8
 #define SPAN_BYTES_MAX (UINT64_C(64) << 20)
 
 struct log_op {
@@ -124,6 +125,10 @@ int vio_log_create(const struct volconf *conf, const struct vio_log_start *start
 	}
 	if (conf->maps.id != 0) { /* Otherwise a mark would count as a change for FastResync. */
 		drl_allow_span(&log->drl, (uint32_t)MIN(MAX(conf->regions / SPAN_FRACTION, 2), SPAN_BYTES_MAX / conf->region_bytes));
+	}
+	if (conf->maps.id != 0 && !conf->is_fss) { /* The mirror of a crashed host gets all that it had marked. */
+		drl_allow_more(&log->drl, (uint32_t)MIN(conf->regions / SPAN_FRACTION_SHARED, SPAN_BYTES_MAX / conf->region_bytes),
+			       VX_DRL_KEEP_TICKS);
 	}
 	*out_log = log;
 	return 0;

@@ -80,6 +80,32 @@ START_TEST(many_scattered_writes_stop_waiting_until_the_log_is_clean)
 }
 END_TEST
 
+/* The writes return to a group of regions more seldom than its marks would last. */
+START_TEST(marks_stay_while_writes_keep_waiting_for_them)
+{
+	const uint32_t keep_ticks = 16 * AGE_TICKS;
+	uint32_t waited = 0;
+
+	drl.log_ms = 20;
+	drl_allow_more(&drl, SPAN_MAX, _i == 0 ? 0 : keep_ticks);
+	for (uint32_t tick = 0; tick < 8 * keep_ticks; tick++) {
+		const uint32_t count = write_scattered(10);
+
+		waited += tick >= 4 * keep_ticks ? count : 0;
+		step_all(DRL_TICK);
+	}
+	ck_assert_msg((waited < 4 * keep_ticks) == (_i != 0), "%u writes have waited", waited);
+	for (uint32_t tick = 0; tick < keep_ticks + 2; tick++) {
+		step_all(DRL_TICK);
+	}
+	write_scattered(1);
+	for (int tick = 0; tick < AGE_TICKS + 1; tick++) {
+		step_all(DRL_TICK);
+	}
+	ck_assert(drl_is_clean(&drl));
+}
+END_TEST
+
 START_TEST(wide_marks_keep_the_limit)
 {
 	drl.most = REGIONS / 8;
@@ -194,6 +220,7 @@ int main(void)
 	tcase_add_checked_fixture(all, setup, teardown);
 	tcase_add_test(all, a_few_writes_mark_only_their_regions);
 	tcase_add_test(all, many_scattered_writes_stop_waiting_until_the_log_is_clean);
+	tcase_add_loop_test(all, marks_stay_while_writes_keep_waiting_for_them, 0, 2);
 	tcase_add_test(all, wide_marks_keep_the_limit);
 	tcase_add_test(all, a_resync_hurries_alone_and_yields_to_applications);
 	tcase_add_test(all, a_few_writes_get_wide_marks_if_the_log_is_slow);
