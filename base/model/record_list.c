@@ -5,6 +5,9 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
+
+#define LIST_LONG 64
 
 #define HEAD_FITS(type)                                                                  \
 	static_assert(offsetof(type, rid) == offsetof(struct record_head, rid) &&        \
@@ -18,21 +21,58 @@ HEAD_FITS(Vx__Sd);
 struct record_list record_list(const Vx__Config *config, enum record_kind kind)
 {
 	Vx__Config *c = (Vx__Config *)config;
-	const struct record_list lists[RECORD_KINDS] = {
-		[RECORD_DM] = { &c->n_dm, (void *)&c->dm, &vx__dm__descriptor, "disk" },
-		[RECORD_VOL] = { &c->n_vol, (void *)&c->vol, &vx__vol__descriptor, "volume" },
-		[RECORD_PLEX] = { &c->n_plex, (void *)&c->plex, &vx__plex__descriptor, "plex" },
-		[RECORD_SD] = { &c->n_sd, (void *)&c->sd, &vx__sd__descriptor, "subdisk" },
-	};
 
-	assert(kind < RECORD_KINDS);
-	return lists[kind];
+	switch (kind) {
+	case RECORD_DM:
+		return (struct record_list){ &c->n_dm, (void *)&c->dm, &vx__dm__descriptor, "disk" };
+	case RECORD_VOL:
+		return (struct record_list){ &c->n_vol, (void *)&c->vol, &vx__vol__descriptor, "volume" };
+	case RECORD_PLEX:
+		return (struct record_list){ &c->n_plex, (void *)&c->plex, &vx__plex__descriptor, "plex" };
+	case RECORD_SD:
+		return (struct record_list){ &c->n_sd, (void *)&c->sd, &vx__sd__descriptor, "subdisk" };
+	case RECORD_KINDS:
+		break;
+	}
+	abort();
+}
+
+/*
+ * Each step of a search reads another record from memory. Rids grow about evenly along a long list, so this guesses the place
+ * of one, and steps away from there until the first record with at least that rid lies in [*low, *high].
+ */
+static void record_list_narrow(struct record_head *const *item, uint64_t rid, size_t *low, size_t *high)
+{
+	const size_t last = *high - 1;
+	const uint64_t first_rid = item[0]->rid, last_rid = item[last]->rid;
+
+	if (rid <= first_rid || rid >= last_rid) {
+		return;
+	}
+
+	const size_t guess = (size_t)((double)(rid - first_rid) / (double)(last_rid - first_rid) * (double)last);
+	size_t step = 1;
+
+	if (item[guess]->rid < rid) {
+		for (*low = guess + 1; step < last - guess && item[guess + step]->rid < rid; step *= 4) {
+			*low = guess + step + 1;
+		}
+		*high = MIN(guess + step, last);
+	} else {
+		for (*high = guess; step <= guess && item[guess - step]->rid >= rid; step *= 4) {
+			*high = guess - step;
+		}
+		*low = step <= guess ? guess - step + 1 : 0;
+	}
 }
 
 size_t record_list_find(struct record_list list, uint64_t rid)
 {
 	size_t low = 0, high = *list.count;
 
+	if (high >= LIST_LONG) {
+		record_list_narrow(*list.item, rid, &low, &high);
+	}
 	while (low < high) {
 		size_t middle = low + (high - low) / 2;
 

@@ -305,6 +305,16 @@ static bool volume_stands_alone(const Vx__Config *config, const Vx__Vol *vol)
 	       config->dg->n_site == 0 && snapshot_first(config, vol) == NULL;
 }
 
+static bool volume_has_attach(const Vx__Config *config, const Vx__Vol *vol, uint64_t number)
+{
+	for_each_plex_of (plex, config, vol) {
+		if (plex_is_attaching(plex) && plex->attach == number) {
+			return true;
+		}
+	}
+	return false;
+}
+
 int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, const uint64_t *number,
 		    size_t count, struct plan **out_plan)
 {
@@ -314,7 +324,8 @@ int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64
 	int error;
 
 	/* The end of an attach may dissociate a plex, which then lies outside every excerpt. */
-	if (!volume_stands_alone(config, vol) || count > 1 || (count == 1 && number[0] != vol->blank)) {
+	if (!volume_stands_alone(config, vol) || count > 1 ||
+	    (count == 1 && (number[0] == vol->zeroing || volume_has_attach(config, vol, number[0])))) {
 		return plan_synced(config, vol_rid, number, count, out_plan);
 	}
 	touched_volume(&named, vol_rid);

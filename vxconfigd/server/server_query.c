@@ -13,24 +13,26 @@
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/plan/query.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/touched.h"
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/group/side.h"
 #include "vxconfigd/plan/group/plan_group_move.h"
 #include "vxconfigd/plan/plan.h"
 
-Vx__GroupInfo *server_group_info(struct group *group, bool records)
+/* config has the records to send, or is NULL. */
+static Vx__GroupInfo *query_group_info(struct group *group, const Vx__Config *config)
 {
 	struct cview *cluster = &group->configd->cluster;
 	Vx__GroupInfo *info = PROTO_NEW(vx__group_info, Vx__GroupInfo);
 	bool shared = group_is_shared(group);
 	char state[64];
 
-	if (group->config != NULL && records) {
-		info->config = proto_clone(group->config);
-		info->n_path = group_paths(group->configd, group->config, &info->path);
-		for (size_t i = 0; i < group->config->n_dm; i++) {
-			const char *diskid = group->config->dm[i]->diskid;
+	if (config != NULL) {
+		info->config = proto_clone(config);
+		info->n_path = group_paths(group->configd, config, &info->path);
+		for (size_t i = 0; i < config->n_dm; i++) {
+			const char *diskid = config->dm[i]->diskid;
 
 			if (disk_access_is_lost(group, diskid)) {
 				PROTO_ADD(info->missing_disk, info->n_missing_disk, proto_string(diskid));
@@ -64,6 +66,11 @@ Vx__GroupInfo *server_group_info(struct group *group, bool records)
 		PROTO_ADD(info->node, info->n_node, node);
 	}
 	return info;
+}
+
+Vx__GroupInfo *server_group_info(struct group *group, bool records)
+{
+	return query_group_info(group, records ? group->config : NULL);
 }
 
 static bool query_is_wanted(const Vx__Request *request, const struct group *group)
@@ -126,11 +133,31 @@ static bool query_groups(const struct ask *ask, Vx__Reply *reply)
 	return server_group_known(ask, reply);
 }
 
+/* Copying, packing and unpacking a large group takes longer than the transaction that adds a volume to it. */
+static bool query_add_one_volume(const struct ask *ask, Vx__Reply *reply)
+{
+	struct group *group = group_by_name_on_node(ask->configd, ask->request->group);
+	const Vx__Vol *vol = group != NULL && group->config != NULL ? config_vol(group->config, ask->request->only_volume) : NULL;
+	struct touched named = { 0 };
+	Vx__Config excerpt;
+
+	if (vol == NULL || !volume_is_flat(vol)) {
+		return false;
+	}
+	touched_volume(&named, vol->rid);
+	touched_excerpt(&named, group->config, &(struct owner_index){ 0 }, &excerpt);
+	PROTO_ADD(reply->group, reply->n_group, query_group_info(group, &excerpt));
+	touched_free(&excerpt);
+	return true;
+}
+
 void server_print(struct ask *ask)
 {
 	Vx__Reply *reply = ask_reply_new();
 
-	query_groups(ask, reply);
+	if (ask->request->only_volume[0] == '\0' || !query_add_one_volume(ask, reply)) {
+		query_groups(ask, reply);
+	}
 	ask_answer(ask, reply);
 }
 

@@ -447,6 +447,30 @@ START_TEST(stripes_are_checked)
 }
 END_TEST
 
+/* The rids of a long list grow evenly, ever faster, or in two distant runs. */
+START_TEST(records_are_found_in_long_lists)
+{
+	enum { COUNT = 300 };
+	Vx__Dm dm[COUNT], *list[COUNT];
+	Vx__Config large = VX__CONFIG__INIT;
+
+	for (uint64_t i = 0; i < COUNT; i++) {
+		const uint64_t rid[] = { 3 * i, 2 * i * i * i, 2 * i + (i < 10 ? 0 : UINT64_MAX / 2), 2 * i + (i < COUNT - 10 ? 0 : 9999) };
+
+		dm[i] = (Vx__Dm)VX__DM__INIT;
+		dm[i].rid = 2 + rid[_i];
+		list[i] = &dm[i];
+	}
+	large.dm = list;
+	large.n_dm = COUNT;
+	for (size_t i = 0; i < COUNT; i++) {
+		ck_assert_ptr_eq(config_dm_rid(&large, dm[i].rid), &dm[i]);
+		ck_assert_ptr_null(config_dm_rid(&large, dm[i].rid - 1));
+		ck_assert_ptr_null(config_dm_rid(&large, dm[i].rid + 1));
+	}
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("vxconfigd_record");
@@ -457,6 +481,7 @@ int main(void)
 	tcase_add_test(all, what_is_no_size_is_refused);
 	tcase_add_test(all, names_are_checked);
 	tcase_add_test(all, records_are_found);
+	tcase_add_loop_test(all, records_are_found_in_long_lists, 0, 4);
 	tcase_add_test(all, hash_is_of_the_records);
 	tcase_add_test(all, outcomes_are_a_ring);
 	tcase_add_test(all, diff_and_apply_meet);

@@ -34,10 +34,17 @@ void plex_reader_close(struct plex_reader *reader)
 const Vx__GroupInfo *plex_reader_query(const struct client *client, const char *group,
 				       Vx__Reply **out_reply)
 {
+	return plex_reader_query_volume(client, group, "", out_reply);
+}
+
+const Vx__GroupInfo *plex_reader_query_volume(const struct client *client, const char *group,
+					      const char *volume, Vx__Reply **out_reply)
+{
 	Vx__Request request = request_of_verb(VERB_vxprint_print);
 
 	request.txid = TXID_NEW();
 	request.group = (char *)group;
+	request.only_volume = (char *)volume;
 	*out_reply = NULL;
 	if (client_query(client, &request, out_reply) != 0 || (*out_reply)->n_group != 1) {
 		return NULL;

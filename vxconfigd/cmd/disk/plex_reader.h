@@ -30,6 +30,9 @@ struct client;
  */
 const Vx__GroupInfo *plex_reader_query(const struct client *client, const char *group,
 				       Vx__Reply **out_reply);
+/* The same, but the group may lack the records of other volumes. */
+const Vx__GroupInfo *plex_reader_query_volume(const struct client *client, const char *group,
+					      const char *volume, Vx__Reply **out_reply);
 
 /*
  * Reads a range of a plex that has subdisks into a buffer that is aligned to VX_BLOCK. Returns 0,

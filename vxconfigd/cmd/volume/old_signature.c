@@ -154,7 +154,8 @@ static bool disks_are_readable(const Vx__GroupInfo *group)
 void old_signature_warn(const struct tool_io *io, const Vx__Request *request, const char *volume)
 {
 	Vx__Reply *reply = NULL;
-	const Vx__GroupInfo *group = plex_reader_query(&io->client, request->group, &reply);
+	const Vx__GroupInfo *group =
+		plex_reader_query_volume(&io->client, request->group, volume, &reply);
 	const Vx__Vol *vol = group != NULL ? config_vol(group->config, volume) : NULL;
 	const struct target target = { group, vol };
 	struct capture job = { .run = signature_print, .ctx = &target };
