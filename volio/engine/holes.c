@@ -109,7 +109,7 @@ uint64_t hole_cut(const struct iodisk *disk, uint64_t offset, uint64_t length)
 {
 	uint64_t most = hole_bytes(disk);
 
-	return MIN(length, most - offset % most);
+	return length <= most ? length : most - offset % most;
 }
 
 void hole_measure(struct iodisk *disk, uint64_t length, uint64_t took_ms)
