@@ -5,7 +5,7 @@
 #include "volio/control/context.h"
 #include "volio/instant/instant.h"
 #include "volio/resync/sync.h"
-#include "volio/volume/volume.h"
+#include "volio/volume/sole_writer.h"
 
 /* A subvolume follows its layered volume. */
 static const struct volume *whole_of(const struct volume *volume)
@@ -16,25 +16,13 @@ static const struct volume *whole_of(const struct volume *volume)
 	return (upper_rid != 0 ? iod_volume(group->iod, group->dgid, upper_rid) : NULL) ?: volume;
 }
 
-/* Another node would need this node's answer to become a writer (V46, V68, T2). */
-static bool has_no_other_writer(const struct volume *whole)
-{
-	const struct iod_group *group = whole->group;
-
-	if (whole->conf->exclusive) {
-		return opens_has_of(&group->iod->opens, whole) || block_lease_is_held(whole);
-	}
-	return group->activation == VX__ACTIVATION__ACT_EW ||
-	       group->activation == VX__ACTIVATION__ACT_RO;
-}
-
 /* An exclusive volume cannot be opened before the next view, and a store has no applications. */
 static bool is_in_scope(const struct volume *whole, Vx__IoScope scope)
 {
 	if (scope == VX__IO_SCOPE__SCOPE_NONE || whole->conf->store.id != 0 || whole->is_passive) {
 		return false;
 	}
-	return has_no_other_writer(whole) ||
+	return volume_has_no_other_writer(whole) ||
 	       (!whole->conf->exclusive &&
 		(scope == VX__IO_SCOPE__SCOPE_ALL || LIFE_MUTANT(V206_SHARED)));
 }
@@ -103,7 +91,7 @@ static void group_stop(struct iod_group *group, struct gather *gather)
 			(volume->sync != NULL || volume->verify != NULL) && !LIFE_MUTANT(V206_OWN);
 		sync_stop(volume);
 		if (volume->awaits_view) {
-			volume_await_view(volume, !has_no_other_writer(whole_of(volume)));
+			volume_await_view(volume, !volume_has_no_other_writer(whole_of(volume)));
 		} else {
 			volume_hold(volume, VIO_HOLD_CLUSTER, gather);
 		}

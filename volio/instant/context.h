@@ -137,6 +137,7 @@ struct store {
 	bool is_needed, is_linked;
 	uint32_t coordinator;	    /* a set of one member; valid once all are READY */
 	struct cow_writers writers; /* of the family that it heads */
+	bool is_claimed;	    /* V208: this node has made itself that family's coordinator. */
 	struct cow_header header;   /* Only the coordinator knows its intents. */
 	uint64_t sequence;	    /* of the table in memory */
 	uint64_t acked[VX_NODES_MAX];
@@ -218,6 +219,11 @@ static inline struct store *store_of(const struct cow_link *link)
 	return (struct store *)link->store;
 }
 
+static inline uint64_t link_origin(const struct cow_link *link)
+{
+	return link->conf.kind == VX__LINK_KIND__LINK_RESTORE ? link->volume : link->conf.source;
+}
+
 static inline bool instant_is_running(const struct instant *instant)
 {
 	return instant->session.phase == SESSION_RUNNING;
@@ -286,6 +292,8 @@ bool session_follows_handover(const struct session *session);
  * is to be the coordinator now, for which a new session has begun.
  */
 bool handover_on_request(struct store *head, uint32_t nodeid);
+/* V208: makes this node the coordinator for the origins that only it can write. */
+void handover_claim(struct instant *instant);
 
 /* ---- waiter.c ---- */
 

@@ -56,11 +56,6 @@ void failure_on_read(struct instant *instant, const struct cow_step *step, uint6
 	}
 }
 
-static uint64_t link_origin(const struct cow_link *link)
-{
-	return link->conf.kind == VX__LINK_KIND__LINK_RESTORE ? link->volume : link->conf.source;
-}
-
 static void failure_hand_over(void *ctx)
 {
 	struct instant *instant = ctx;

@@ -7,6 +7,8 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "volio/instant/context.h"
+#include "volio/link/cluster.h"
+#include "volio/volume/sole_writer.h"
 
 static Vx__CowChoice *choice_find(const struct session *session, uint64_t rid)
 {
@@ -74,16 +76,11 @@ bool session_follows_handover(const struct session *session)
 	       session->passed == 0 && !LIFE_MUTANT(V183_PATH);
 }
 
-bool handover_on_request(struct store *head, uint32_t nodeid)
+static void choice_set(struct store *head, uint32_t nodeid)
 {
 	struct instant *instant = head->instant;
 	struct session *session = &instant->session;
-	const uint32_t member = session_member(instant, nodeid);
 
-	if (!cow_writers_note(&head->writers, member, clock_ms()) || member == session->self ||
-	    !handover_is_allowed(instant)) {
-		return false;
-	}
 	if (choice_find(session, head->cow.rid) == NULL) {
 		Vx__CowChoice choice = VX__COW_CHOICE__INIT;
 
@@ -91,10 +88,80 @@ bool handover_on_request(struct store *head, uint32_t nodeid)
 		PROTO_ADD(session->choice, session->choice_count, choice);
 	}
 	choice_find(session, head->cow.rid)->nodeid = nodeid;
-	log_debug("dg=%s: node %u becomes the coordinator of the store %llu", instant->dgid, nodeid,
-		  (unsigned long long)head->cow.rid);
+	log_info("dg=%s: node %u becomes the coordinator of the store %llu", instant->dgid, nodeid,
+		 (unsigned long long)head->cow.rid);
 	session->passed = 0;
 	head->writers = (struct cow_writers){ 0 };
+}
+
+bool handover_on_request(struct store *head, uint32_t nodeid)
+{
+	struct instant *instant = head->instant;
+	const uint32_t member = session_member(instant, nodeid);
+
+	if (!cow_writers_note(&head->writers, member, clock_ms()) ||
+	    member == instant->session.self || !handover_is_allowed(instant)) {
+		return false;
+	}
+	choice_set(head, nodeid);
 	session_restart(instant);
 	return true;
+}
+
+/* On local disks no volume goes on during a fencing. */
+static bool family_has_own_origin(const struct store *head)
+{
+	const struct cow_links *links = &head->instant->links;
+
+	for (size_t i = 0; i < links->count; i++) {
+		const struct cow_link *link = &links->link[i];
+		const struct volume *origin =
+			link->store->family == &head->cow
+				? instant_volume(head->instant, link_origin(link))
+				: NULL;
+
+		if (origin != NULL && !origin->conf->is_fss &&
+		    origin->group->activation != VX__ACTIVATION__ACT_RO &&
+		    volume_has_no_other_writer(origin)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Two nodes may each have an origin in the family. The one that was chosen last keeps the role. */
+static bool family_is_given_away(const struct store *head)
+{
+	const struct session *session = &head->instant->session;
+	const Vx__CowChoice *choice = choice_find(session, head->cow.rid);
+
+	return head->is_claimed && choice != NULL &&
+	       (session_member(head->instant, choice->nodeid) & session->present &
+		~session->self) != 0;
+}
+
+void handover_claim(struct instant *instant)
+{
+	bool has_claimed = false;
+
+	if (!instant->is_shared || !instant_is_running(instant) || instant->awaits_view ||
+	    !handover_is_allowed(instant) || LIFE_MUTANT(V208_CLAIM)) {
+		return;
+	}
+	const Vx__View *view = cluster_view(instant->iod->cluster);
+
+	for (struct store *store = LIST_FIRST(&instant->stores); view != NULL && store != NULL;
+	     store = LIST_NEXT(store, entry)) {
+		const bool has_origin =
+			store->cow.family == &store->cow && family_has_own_origin(store);
+
+		if (has_origin && !store_is_local(store) && !family_is_given_away(store)) {
+			choice_set(store, view->self);
+			has_claimed = true;
+		}
+		store->is_claimed = has_origin;
+	}
+	if (has_claimed) {
+		session_restart(instant);
+	}
 }

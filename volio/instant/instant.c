@@ -96,6 +96,7 @@ static void instant_on_tick(void *ctx)
 		instant->read_ms = 0;
 		session_end_reading(instant);
 	}
+	handover_claim(instant);
 	instant_run(instant);
 }
 
