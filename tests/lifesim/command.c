@@ -49,6 +49,9 @@ struct result {
 static struct result last_result;
 /* The previous command, if it was cut off. Its change may still commit during the next one. */
 static struct command interrupted;
+/* The two before it, if they were cut off and no command has succeeded since. They may still wait.
+ */
+static struct command interrupted_earlier[2];
 
 /* ---- running ---- */
 
@@ -155,7 +158,9 @@ static void check_volume(const struct command *command, const struct before *bef
 {
 	const struct model_volume *volume = model.volume[index];
 	const struct copy_count was = before->copies[index];
-	unsigned int purpose = purpose_for(command, volume) | purpose_for(&interrupted, volume);
+	unsigned int purpose = purpose_for(command, volume) | purpose_for(&interrupted, volume) |
+			       purpose_for(&interrupted_earlier[0], volume) |
+			       purpose_for(&interrupted_earlier[1], volume);
 	struct copy_count is = copies_tally(volume);
 	unsigned int mirrors = was.mirrors;
 
@@ -369,6 +374,9 @@ void command_play_try(const struct step *step)
 
 	last_result = command_run(step_host(step), &command);
 	restarts_on_command(step->command, last_result.is_certain);
+	interrupted_earlier[1] =
+		last_result.succeeded ? (struct command){ 0 } : interrupted_earlier[0];
+	interrupted_earlier[0] = last_result.succeeded ? (struct command){ 0 } : interrupted;
 	interrupted = last_result.is_certain ? (struct command){ 0 } : command;
 }
 

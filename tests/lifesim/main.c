@@ -17,9 +17,9 @@
 static struct {
 	struct story_options story;
 	uint64_t seed;
-	uint64_t mirror; /* With --backwards, the sum of the first and the last seed. */
+	uint64_t first, count, begin; /* of the seeds */
 	const char *script, *counts;
-	bool keeps_going, needs_coverage, checks_mutants, shrinks, goes_backwards;
+	bool keeps_going, needs_coverage, checks_mutants, shrinks;
 	bool *has_failed; /* shared with all jobs; set only with keeps_going */
 } options = { .story.kinds = FAULTS_DRAWN };
 
@@ -91,7 +91,9 @@ static int script_play(const char *file)
 
 static uint64_t seed_of_turn(uint64_t turn)
 {
-	return options.goes_backwards ? options.mirror - turn : turn;
+	const uint64_t skipped = options.begin > options.first ? options.begin - options.first : 0;
+
+	return options.first + (turn - options.first + skipped) % options.count;
 }
 
 static bool seeds_on_seed(uint64_t turn, const char **out_failure)
@@ -124,7 +126,8 @@ static int seeds_play(const struct runner *runner)
 	bool *has_failed = world_alloc_shared(sizeof(*has_failed));
 
 	options.has_failed = has_failed;
-	options.mirror = 2 * runner->first + runner->seeds - 1;
+	options.first = runner->first;
+	options.count = runner->seeds;
 
 	const bool passed = runner_run(runner, &result) && !*has_failed;
 
@@ -163,7 +166,8 @@ static int usage(FILE *out)
 	      "  --trace           print the steps and the logs; DEBUG=1 adds debug lines\n"
 	      "  --shrink          drop the steps that a failure does not need\n"
 	      "  --keep-going      print one line for each seed that fails, and do not stop\n"
-	      "  --backwards       begin with the last of the --seeds, which has run least often\n"
+	      "  --begin N         begin with this one of the --seeds, and play the lower ones "
+	      "last\n"
 	      "  --repairs         always change stopped volumes, and use a temporary name\n"
 	      "  --moves           always split, join and move groups\n"
 	      "  --relayout        always change the layouts of volumes\n"
@@ -209,7 +213,7 @@ static bool option_take(int letter, const char *value)
 	options.story.features |= letter == 'L' ? WITH_LOCAL | WITH_SHARED : 0;
 	options.story.features |= letter == 'I' ? WITH_IOSHIP | WITH_SHARED : 0;
 	options.story.features |= letter == 'F' ? WITH_FENCINGS : 0;
-	options.goes_backwards |= letter == 'b';
+	options.begin = letter == 'b' ? runner_number(value) : options.begin;
 	options.keeps_going |= letter == 'g';
 	options.needs_coverage |= letter == 'c';
 	options.checks_mutants |= letter == 'M';
@@ -231,7 +235,7 @@ static const struct option longs[] = {
 	{ "script", required_argument, NULL, 'x' },  { "shrink", no_argument, NULL, 'r' },
 	{ "counts", required_argument, NULL, 'C' },  { "local", no_argument, NULL, 'L' },
 	{ "ioship", no_argument, NULL, 'I' },	     { "fencings", no_argument, NULL, 'F' },
-	{ "backwards", no_argument, NULL, 'b' },     { NULL, 0, NULL, 0 },
+	{ "begin", required_argument, NULL, 'b' },   { NULL, 0, NULL, 0 },
 };
 
 int main(int argc, char **argv)
