@@ -435,6 +435,7 @@
 	X(V206_SOURCE, "during a fencing, a shared volume is read from its source") \
 	X(V207_EXPIRE, "no wait of a request expires during a fencing") \
 	X(V208_CLAIM, "the node that alone can write an origin makes the copies for it") \
+	X(V208_MONITOR, "the monitor reads no instant snapshot, unless it is told to") \
 	X(V208_SESSION, "a snapshot's coordinator goes on during a fencing") \
 	X(V208_ERROR, "an error during a fencing costs no snapshot") \
 	X(V208_TARGET, "a full-sized snapshot takes the copies for an origin that goes on") \

@@ -16,11 +16,22 @@
 #include "base/format/cow_size.h"
 #include "base/loop.h"
 #include "base/model/volume.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/text.h"
 
 #define LEAST_READ_MS 1000
 #define LAST_ROUND_MS 15000 /* for a scan on all nodes */
+
+/* V208: a read of it would hold up the first writes of other nodes during a fencing. */
+static bool volume_is_instant_snapshot(const struct resource_facts *facts, const char *name)
+{
+	const Vx__GroupInfo *group = resource_find_group(facts->groups, facts->group);
+	const Vx__Vol *vol = group != NULL ? resource_find_volume(group->config, name) : NULL;
+
+	return vol != NULL && vol->link != NULL && vol->link->kind != VX__LINK_KIND__LINK_RESTORE &&
+	       !LIFE_MUTANT(V208_MONITOR);
+}
 
 static bool volume_is_invalid(const struct resource_facts *facts, const char *name)
 {
@@ -59,7 +70,8 @@ static void reads_begin(const struct monitor_job *job, const struct resource_fac
 	for (size_t i = 0; *rest == '\0' && facts->io != NULL && i < facts->io->n_vol; i++) {
 		const Vx__VolInfo *volume = facts->io->vol[i];
 
-		if (strcmp(volume->group, facts->group) == 0 && volume->device[0] != '\0') {
+		if (strcmp(volume->group, facts->group) == 0 && volume->device[0] != '\0' &&
+		    !volume_is_instant_snapshot(facts, volume->name)) {
 			PROTO_ADD(name, count, volume->name);
 		}
 	}
