@@ -120,15 +120,17 @@ cache_make() {	# cache_make CACHE VOLUME
 }
 
 cluster_build() {
-	local examples=$TREE/crm-examples
+	local examples=$TREE/crm-examples cache_size=16m
 
 	group_build
 	check "the volumes are made" on a sh -ec 'vxassist -g data make db 320m layout=mirror exclusive=on
-		vxassist -g data make files 64m layout=mirror exclusive=on
-		vxassist -g data make cachevol 16m layout=mirror'
+		vxassist -g data make files 64m layout=mirror exclusive=on'
+	# No cache grows during a fencing, so with slow ones each has room from the start.
+	[ -z "${SLOW_FENCING:-}" ] || cache_size=160m
+	check "the volume of the cache is made" on a vxassist -g data make cachevol $cache_size layout=mirror
 	check "the cache is made" cache_make pool cachevol
 	if [ -n "${SLOW_FENCING:-}" ]; then
-		check "files gets a cache of its own" on a vxassist -g data make filescachevol 16m layout=mirror
+		check "files gets a cache of its own" on a vxassist -g data make filescachevol $cache_size layout=mirror
 		check "... which starts" cache_make filespool filescachevol
 	fi
 	wait_for 30 "they are block devices" on a test -b /dev/vx/dsk/data/db -a -b /dev/vx/dsk/data/files
