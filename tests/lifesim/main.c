@@ -92,8 +92,9 @@ static int script_play(const char *file)
 static uint64_t seed_of_turn(uint64_t turn)
 {
 	const uint64_t skipped = options.begin > options.first ? options.begin - options.first : 0;
+	const uint64_t seed = turn + skipped;
 
-	return options.first + (turn - options.first + skipped) % options.count;
+	return seed - options.first < options.count ? seed : seed - options.count;
 }
 
 static bool seeds_on_seed(uint64_t turn, const char **out_failure)
