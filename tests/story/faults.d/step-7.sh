@@ -37,7 +37,7 @@ fault outcome-guessed 7 'it said yes: the volume is there' \
 	use a,b,c outcome-guessed
 
 broken other-words-after-loss vxconfigd \
-	vxconfigd/server/server_query.c 'info->config = proto_clone(group->config);' 'info->config = proto_clone(group->config);
+	vxconfigd/server/server_query.c 'info->config = proto_clone(config);' 'info->config = proto_clone(config);
 		for (size_t i = 0; cluster->member && cluster->view->n_leaver > 0 && i < info->config->n_vol; i++) {
 			info->config->vol[i]->read_policy = VX__READ_POLICY__READ_ROUND;
 		}'
