@@ -442,7 +442,7 @@ static void check_failing_logs(void)
 {
 	c.unlogged &= c.differs | c.may;
 	for (uint32_t i = 0; c.conf != NULL && i < c.conf->logs; i++) {
-		if (!log_is_good(i)) {
+		if (!log_is_good(i) || log_has_hung(i)) {
 			c.unlogged = c.differs | c.may;
 		}
 		if (!log_is_good(i) || dsim.now < dsim.hangs_until) { /* V54: what hangs counts as failed */
