@@ -235,7 +235,7 @@ static void view_on_quorum(struct view_core *core, const struct view_event *even
 	core->quorate = event->quorate;
 	/* the view may be of a quorate ring between two of which this node was told */
 	if (((had && !core->quorate && !MUTANT(R15_FREEZE)) ||
-	     (core->open && view_quorum_lost(core))) &&
+	     ((core->open || core->io != VIEW_IO_NONE) && view_quorum_lost(core))) &&
 	    core->state != VS_OUT && core->state != VS_ABORTING) {
 		view_freeze(core, fx);
 	}

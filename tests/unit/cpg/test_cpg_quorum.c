@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The view core in a small world (cpg_world.h): quorum that goes and comes, also in one ring (R15). */
+/* The view core in a small world (cpg_world.h): quorum that goes and comes, also in one ring (R15).
+ */
 #include <check.h>
 
 #include "cpg/membership/view_core.h"
@@ -31,6 +32,27 @@ START_TEST(quorum_that_was_never_told)
 }
 END_TEST
 
+/* R38: the second word also stops the I/O that has gone on since a member was lost. */
+START_TEST(quorum_that_was_never_told_ends_during_a_fencing)
+{
+	w->io_continues = true;
+	for (int i = 0; i < NODES; i++) {
+		w->node[i].proto_min = VX_PROTOCOL_MIN;
+		w->node[i].proto_max = VX_PROTOCOL_MAX;
+	}
+	three();
+	quorum(2, false);
+	boot(4);
+	w->node[1].no_quorum = true;
+	run(4);
+	crash(3);
+	ck_assert(advance(2));
+	ck_assert(view_io_runs(w->node[1].core));
+	quorum(2, false);
+	ck_assert_msg(!view_io_runs(w->node[1].core), "no quorum, and I/O goes on");
+}
+END_TEST
+
 /* R15: quorum that goes without a change of the ring ends the round of a fresh coordinator */
 START_TEST(fresh_round_ends_with_quorum)
 {
@@ -52,16 +74,18 @@ START_TEST(fresh_round_ends_with_quorum)
 }
 END_TEST
 
-/* R5: who claimed may write the copies, whether its view came about or not; who is here writes no more */
+/* R5: who claimed may write the copies, whether its view came about or not; who is here writes no
+ * more */
 START_TEST(claimants_are_proven)
 {
-	w->durable[0] = (struct view_member){ .nodeid = 3, .nid = 2, .incarnation = 77, .claims = true };
+	w->durable[0] =
+		(struct view_member){ .nodeid = 3, .nid = 2, .incarnation = 77, .claims = true };
 	w->disk_epoch = 0x500;
 	boot(1);
 	boot(2);
-	w->durable[1] = (struct view_member){
-		.nodeid = 1, .incarnation = UINT64_C(1) << 40 | w->node[0].pid, .claims = true
-	};
+	w->durable[1] = (struct view_member){ .nodeid = 1,
+					      .incarnation = UINT64_C(1) << 40 | w->node[0].pid,
+					      .claims = true };
 	w->durable_count = 2;
 	run(6);
 	ck_assert_msg(view_current(w->node[0].core) == NULL, "node 3 may still write");
@@ -104,7 +128,7 @@ START_TEST(late_rstart_leaves_nobody_behind)
 	crash(4);
 	fence(4);
 	ck_assert(advance(2));
-	fire(2, VT_BEGIN); /* the RSTART of node 2 is the first one in the stream, */
+	fire(2, VT_BEGIN);     /* the RSTART of node 2 is the first one in the stream, */
 	ck_assert(advance(1)); /* that of node 1 the second */
 	quorum(1, false);
 	run_bus(); /* node 1 meets both after that */
@@ -134,7 +158,8 @@ START_TEST(view_without_quorum_is_closed)
 }
 END_TEST
 
-/* R15: ... nor is somebody left behind who lost quorum for a moment after its HELLO, or its NEWVIEW */
+/* R15: ... nor is somebody left behind who lost quorum for a moment after its HELLO, or its NEWVIEW
+ */
 START_TEST(newview_counts_after_quorum_went)
 {
 	three();
@@ -174,7 +199,8 @@ START_TEST(one_member_has_closed_the_view)
 }
 END_TEST
 
-/* R14: with a quorum of its own, and no copies to claim it on, another node has made a view of the same epoch */
+/* R14: with a quorum of its own, and no copies to claim it on, another node has made a view of the
+ * same epoch */
 START_TEST(one_epoch_twice)
 {
 	struct view_packet rstart = { .type = VP_RSTART, .from = 4, .round = 1 };
@@ -199,6 +225,7 @@ int main(void)
 
 	tcase_add_checked_fixture(all, world_setup, world_teardown);
 	tcase_add_test(all, quorum_that_was_never_told);
+	tcase_add_test(all, quorum_that_was_never_told_ends_during_a_fencing);
 	tcase_add_test(all, fresh_round_ends_with_quorum);
 	tcase_add_test(all, claimants_are_proven);
 	tcase_add_test(all, late_rstart_begins_nothing);
