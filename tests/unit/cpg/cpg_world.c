@@ -360,3 +360,11 @@ void three(void)
 	run(4);
 	expect_view(1, 3);
 }
+
+void allow_all_protocols(void)
+{
+	for (int i = 0; i < NODES; i++) {
+		w->node[i].proto_min = VX_PROTOCOL_MIN;
+		w->node[i].proto_max = VX_PROTOCOL_MAX;
+	}
+}

@@ -87,6 +87,8 @@ void fire(uint32_t id, enum view_timer timer);
 /* A whole window of silence passes on a node, if Corosync delivers its BUSY packets (R11). */
 void mute_window(uint32_t id);
 void boot(uint32_t id);
+/* The nodes that boot from now on know every protocol of this release. */
+void allow_all_protocols(void);
 /* Boots nodes 1 to 3: a view. */
 void three(void);
 /* All nodes that are up run one view. */

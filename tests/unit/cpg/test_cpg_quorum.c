@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The view core in a small world (cpg_world.h): quorum that goes and comes, also in one ring (R15).
- */
+/* The view core in a small world (cpg_world.h): quorum that goes and comes, also in one ring (R15). */
 #include <check.h>
 
 #include "cpg/membership/view_core.h"
@@ -36,10 +35,7 @@ END_TEST
 START_TEST(quorum_that_was_never_told_ends_during_a_fencing)
 {
 	w->io_continues = true;
-	for (int i = 0; i < NODES; i++) {
-		w->node[i].proto_min = VX_PROTOCOL_MIN;
-		w->node[i].proto_max = VX_PROTOCOL_MAX;
-	}
+	allow_all_protocols();
 	three();
 	quorum(2, false);
 	boot(4);
@@ -74,18 +70,16 @@ START_TEST(fresh_round_ends_with_quorum)
 }
 END_TEST
 
-/* R5: who claimed may write the copies, whether its view came about or not; who is here writes no
- * more */
+/* R5: who claimed may write the copies, whether its view came about or not; who is here writes no more */
 START_TEST(claimants_are_proven)
 {
-	w->durable[0] =
-		(struct view_member){ .nodeid = 3, .nid = 2, .incarnation = 77, .claims = true };
+	w->durable[0] = (struct view_member){ .nodeid = 3, .nid = 2, .incarnation = 77, .claims = true };
 	w->disk_epoch = 0x500;
 	boot(1);
 	boot(2);
-	w->durable[1] = (struct view_member){ .nodeid = 1,
-					      .incarnation = UINT64_C(1) << 40 | w->node[0].pid,
-					      .claims = true };
+	w->durable[1] = (struct view_member){
+		.nodeid = 1, .incarnation = UINT64_C(1) << 40 | w->node[0].pid, .claims = true
+	};
 	w->durable_count = 2;
 	run(6);
 	ck_assert_msg(view_current(w->node[0].core) == NULL, "node 3 may still write");
@@ -128,7 +122,7 @@ START_TEST(late_rstart_leaves_nobody_behind)
 	crash(4);
 	fence(4);
 	ck_assert(advance(2));
-	fire(2, VT_BEGIN);     /* the RSTART of node 2 is the first one in the stream, */
+	fire(2, VT_BEGIN); /* the RSTART of node 2 is the first one in the stream, */
 	ck_assert(advance(1)); /* that of node 1 the second */
 	quorum(1, false);
 	run_bus(); /* node 1 meets both after that */
@@ -158,8 +152,7 @@ START_TEST(view_without_quorum_is_closed)
 }
 END_TEST
 
-/* R15: ... nor is somebody left behind who lost quorum for a moment after its HELLO, or its NEWVIEW
- */
+/* R15: ... nor is somebody left behind who lost quorum for a moment after its HELLO, or its NEWVIEW */
 START_TEST(newview_counts_after_quorum_went)
 {
 	three();
@@ -199,8 +192,7 @@ START_TEST(one_member_has_closed_the_view)
 }
 END_TEST
 
-/* R14: with a quorum of its own, and no copies to claim it on, another node has made a view of the
- * same epoch */
+/* R14: with a quorum of its own, and no copies to claim it on, another node has made a view of the same epoch */
 START_TEST(one_epoch_twice)
 {
 	struct view_packet rstart = { .type = VP_RSTART, .from = 4, .round = 1 };

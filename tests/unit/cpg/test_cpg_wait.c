@@ -305,10 +305,7 @@ END_TEST
 START_TEST(later_epoch_stops_the_io_that_went_on)
 {
 	w->io_continues = true;
-	for (int i = 0; i < NODES; i++) {
-		w->node[i].proto_min = VX_PROTOCOL_MIN;
-		w->node[i].proto_max = VX_PROTOCOL_MAX;
-	}
+	allow_all_protocols();
 	three();
 	crash(3);
 	run(4);
