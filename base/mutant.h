@@ -462,6 +462,8 @@
 	X(V172_LAG, "a disk is not given up for a mirror that is as slow") \
 	X(V172_MAPS, "a job on the change maps waits no longer than a write") \
 	X(V172_CACHE, "a hanging cache holds up its origin no longer than a mirror") \
+	X(V210_ROOM, "copies ahead of a writer leave room in the cache for the writes that wait") \
+	X(V210_UNREADABLE, "a copy ahead of a writer that cannot be read is dropped") \
 	X(V144_SALVAGE, "a source that cannot be read costs no snapshot") \
 	X(V144_LIST, "the target of a copy lists the blocks that its source has lost") \
 	X(V144_RESTORE, "a write that needs the failed cache itself costs no snapshot") \

@@ -20,6 +20,8 @@ REGION_KIB = 64
 ORIGIN_MIB = sized(768, 6)
 CACHE_MIB = ORIGIN_MIB + sized(64, 10)
 DEPTH = 16
+ASCENDING = f"--rw=write:{REGION_KIB - 4}k"
+RANDOM = f"--rw=randwrite --blockalign={REGION_KIB}k --norandommap"
 RATE = sized("1000", "50")  # writes a second of each node while a snapshot is taken
 RAW = f"/dev/vx/rdsk/{GROUP}"
 PEER_ORIGIN, PEER_TARGET = "/dev/vxdisk/d4", "/dev/vxdisk/d5"
@@ -47,10 +49,10 @@ def fio_rate(part: Part, uri: str, loads: list[tuple[str, str]]) -> float:
     return float(1000 * writes / max(1, max(ends) - min(starts)))
 
 
-def first_writes(part: Part, uri: str, nodes: str, depth: int = DEPTH) -> float:
+def first_writes(part: Part, uri: str, nodes: str, depth: int = DEPTH, order: str = ASCENDING) -> float:
     """Each region gets one write. The nodes divide the volume; at depth 1 a quarter of it is enough."""
     mib = ORIGIN_MIB // len(nodes) // (4 if depth == 1 else 1)
-    return fio_rate(part, uri, [(node, f"--rw=write:{REGION_KIB - 4}k --offset={index * mib}m --size={mib}m "
+    return fio_rate(part, uri, [(node, f"{order} --offset={index * mib}m --size={mib}m "
                                        f"--number_ios={mib * 1024 // REGION_KIB} --iodepth={depth}")
                                 for index, node in enumerate(nodes)])
 
@@ -73,14 +75,14 @@ def snapshots_remove(part: Part, names: str) -> None:
     part.sh(f"vxedit -g {GROUP} -rf rm {names}")
 
 
-def ours_first(part: Part, nodes: str, depth: int = DEPTH, count: int = 1) -> float:
+def ours_first(part: Part, nodes: str, depth: int = DEPTH, count: int = 1, order: str = ASCENDING) -> float:
     names = snapshots_make(part, count)
-    rate = first_writes(part, uri_of("v"), nodes, depth)
+    rate = first_writes(part, uri_of("v"), nodes, depth, order)
     snapshots_remove(part, names)
     return rate
 
 
-def peer_first(part: Part, clients: int, depth: int = DEPTH) -> float:
+def peer_first(part: Part, clients: int, depth: int = DEPTH, order: str = ASCENDING) -> float:
     """QEMU cannot share its filter between nodes, so all its clients run on one."""
     direct = "cache.direct=on,aio=io_uring,locking=off"
     part.sh(f"qemu-img create -q -f qcow2 {PEER_TARGET} {ORIGIN_MIB}M; qemu-storage-daemon --daemonize --pidfile /run/peer.pid "
@@ -90,7 +92,7 @@ def peer_first(part: Part, clients: int, depth: int = DEPTH) -> float:
             "--blockdev driver=copy-before-write,node-name=cbw,file=origin,target=target "
             "--nbd-server addr.type=unix,addr.path=/run/peer.sock,max-connections=16 "
             "--export type=nbd,id=nbd,node-name=cbw,writable=on")
-    rate = first_writes(part, PEER, "a" * clients, depth)
+    rate = first_writes(part, PEER, "a" * clients, depth, order)
     part.sh("kill $(cat /run/peer.pid); while [ -e /run/peer.pid ]; do sleep 0.05; done")
     return rate
 
@@ -102,6 +104,8 @@ def measure_first_writes(part: Part) -> None:
     part.note("remote", ours_first(part, "b"))
     part.note("peer three", peer_first(part, 3))
     part.note("three", ours_first(part, "abc"))
+    part.note("peer random", peer_first(part, 3, order=RANDOM))
+    part.note("random", ours_first(part, "abc", order=RANDOM))
     part.note("peer single", peer_first(part, 1, depth=1))
     part.note("single", ours_first(part, "a", depth=1))
 
@@ -165,5 +169,6 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
         part.row(f"first writes on the senior node, depth {DEPTH}", "iops", "first", ("peer", "QEMU"), Goal(">=", 0.75)),
         part.row("the same at depth 1", "iops", "single", ("peer single", "QEMU"), Goal(">=", 0.75)),
         part.row(f"first writes on another node, depth {DEPTH}", "iops", "remote", ("peer", "QEMU"), Goal(">=", 0.75)),
-        part.row(f"first writes on three nodes, depth {DEPTH} each", "iops", "three", ("peer three", "QEMU"), Goal(">=", 0.5)),
+        part.row(f"first writes on three nodes, depth {DEPTH} each", "iops", "three", ("peer three", "QEMU"), Goal(">=", 0.55)),
+        part.row("the same in random order", "iops", "random", ("peer random", "QEMU")),
         part.row("first writes with 10 snapshots in one cache", "iops", "ten", ("first", "with one"), Goal(">=", 0.8))])

@@ -13,7 +13,7 @@
 /* The bits follow the order of the words. */
 #define FEATURE_WORDS \
 	"shared takeover sites relayout repairs moves holes-ignored handovers local ioship " \
-	"reservations fencings"
+	"reservations fencings ahead"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,
@@ -27,6 +27,7 @@ enum script_feature {
 	WITH_IOSHIP = 1 << 9,
 	WITH_RESERVATIONS = 1 << 10,
 	WITH_FENCINGS = 1 << 11,
+	WITH_AHEAD = 1 << 12,
 };
 
 #define HOST_WORDS "a b c master slave"

@@ -11,6 +11,7 @@
  *   handover.c     chooses the coordinators, which follow the writers (V183)
  *   waiter.c       holds this node's application I/O until it can go on (V131, V134)
  *   coordinator.c  copies old data for the writes of all nodes (V131)
+ *   ahead.c        copies ahead of an ascending writer (V210)
  *   salvage.c      copies a region that has unreadable blocks (V144)
  *   failure.c      handles the other errors (V136)
  *   fill.c         copies in the background (V137)
@@ -25,6 +26,7 @@
 #include "volio/config/io_wait.h"
 #include "volio/cow/cow_format.h"
 #include "volio/cow/cow_links.h"
+#include "volio/cow/cow_streams.h"
 #include "volio/cow/cow_writers.h"
 #include "volio/engine/transfer.h"
 #include "volio/instant/instant.h"
@@ -110,6 +112,7 @@ struct copy {
 	enum copy_state state;
 	struct instant_io *io; /* while it runs */
 	bool is_background;
+	bool is_ahead; /* V210: no write has asked for it yet. */
 	uint64_t length;
 	struct {
 		uint64_t cursor; /* So many bytes are written, or listed as lost. */
@@ -197,6 +200,7 @@ struct instant {
 	bool is_asking;	  /* A WANT of this node is on its way. */
 
 	TAILQ_HEAD(, copy_request) requests;
+	struct cow_streams streams;
 	uint32_t remote_requests;
 	uint64_t requested_ms; /* when a write of any node last asked for a copy */
 	uint32_t filling;      /* copies in the background */
@@ -316,6 +320,8 @@ void coordinator_stop(struct instant *instant);
  */
 int coordinator_step(struct instant *instant, const struct cow_step *step, uint64_t volume,
 		     bool is_background);
+/* Starts a copy to a shared slot that no write needs yet, unless it is under way. */
+void coordinator_copy_ahead(const struct cow_step *step);
 /* Fills the regions up to end without a read: it zeroes them, or only marks them as filled. */
 void coordinator_fill_range(const struct cow_step *step, uint32_t end);
 bool store_is_copying(const struct store *store, const struct cow_step *step);
@@ -327,6 +333,12 @@ struct cow_place copy_target(const struct copy *copy);
 void copy_finish(struct copy *copy, uint64_t volume, int error);
 /* Sends vxconfigd an event, unless the store has just sent one of that kind. */
 void coordinator_report(struct store *store, Vx__InstantNeed need, struct instant_need about);
+
+/* ---- ahead.c ---- */
+
+void ahead_on_request(struct instant *instant, const Vx__CowRange *range);
+/* Starts the copies ahead of the writers, as far as the stores have room for them. */
+void ahead_run(struct instant *instant);
 
 /* ---- salvage.c ---- */
 

@@ -243,6 +243,11 @@ static void copy_on_read(struct instant_io *io, int error)
 	struct cow_place from = { 0 };
 	enum io_kind kind = IO_WRITE;
 
+	if (error != 0 && copy->is_ahead && !LIFE_MUTANT(V210_UNREADABLE)) {
+		copy_free(copy);
+		instant_run(instant);
+		return;
+	}
 	if (error != 0 && error != -ETIMEDOUT && error != -ENODEV && !instant->awaits_view &&
 	    !LIFE_MUTANT(V144_SALVAGE)) {
 		salvage_run(copy);
@@ -294,9 +299,9 @@ void coordinator_fill_range(const struct cow_step *step, uint32_t end)
 	}
 }
 
-static const struct copy *copy_of_step(const struct store *store, const struct cow_step *step)
+static struct copy *copy_of_step(const struct store *store, const struct cow_step *step)
 {
-	for (const struct copy *copy = TAILQ_FIRST(&store->copies); copy != NULL;
+	for (struct copy *copy = TAILQ_FIRST(&store->copies); copy != NULL;
 	     copy = TAILQ_NEXT(copy, entry)) {
 		bool is_same = step->action == COW_SHARE && copy->step.action == COW_SHARE
 				       ? copy->step.link->conf.source == step->link->conf.source
@@ -325,8 +330,11 @@ int coordinator_step(struct instant *instant, const struct cow_step *step, uint6
 		return failure_on_step(instant, step, volume);
 	}
 	if (step->action == COW_WAIT || store_is_copying(store, step)) {
-		const struct copy *under_way = copy_of_step(store, step);
+		struct copy *under_way = copy_of_step(store, step);
 
+		if (under_way != NULL) {
+			under_way->is_ahead = false;
+		}
 		return under_way != NULL && under_way->state == COPY_FAILED ? -EIO : 0;
 	}
 	if (store->copying >= VX_COW_COPIES_MAX || store->copy_count >= VX_COW_BATCH_MAX) {
@@ -348,6 +356,21 @@ int coordinator_step(struct instant *instant, const struct cow_step *step, uint6
 		copy_start(copy, is_background);
 	}
 	return 0;
+}
+
+void coordinator_copy_ahead(const struct cow_step *step)
+{
+	struct store *store = store_of(step->link);
+	const uint32_t slot = store_is_copying(store, step) ? COW_NO_SLOT : cache_reserve(store);
+
+	if (slot != COW_NO_SLOT) {
+		struct copy *copy = copy_new(step, step->region + 1);
+
+		copy->slot = slot;
+		copy->is_ahead = true;
+		copy->table_entry = cow_step_entry(&store->instant->links, step);
+		copy_start(copy, false);
+	}
 }
 
 /* ---- the requests of the nodes ---- */
@@ -411,7 +434,9 @@ void coordinator_request(struct instant *instant, const Vx__CowRange *range, boo
 	instant->remote_requests += is_remote;
 	instant->requested_ms = clock_ms();
 	TAILQ_INSERT_TAIL(&instant->requests, request, entry);
+	ahead_on_request(instant, range);
 	request_run(instant, request);
+	ahead_run(instant);
 	stores_commit(instant);
 }
 
@@ -423,6 +448,7 @@ void coordinator_run(struct instant *instant)
 		next = TAILQ_NEXT(request, entry);
 		request_run(instant, request);
 	}
+	ahead_run(instant);
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
 	     store = LIST_NEXT(store, entry)) {
 		if (store_is_local(store) && !instant->awaits_view) {
@@ -443,6 +469,7 @@ void coordinator_stop(struct instant *instant)
 	}
 	TAILQ_INIT(&instant->requests);
 	instant->remote_requests = 0;
+	instant->streams = (struct cow_streams){ 0 };
 	for (struct store *store = LIST_FIRST(&instant->stores); store != NULL;
 	     store = LIST_NEXT(store, entry)) {
 		store_drop_copies(store);

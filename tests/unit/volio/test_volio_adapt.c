@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What adapts to the load: marks (V122, V181), windows (V52), and coordinators (V183). */
+/* What adapts to the load: marks (V122, V181), windows (V52), coordinators (V183), and copies
+ * ahead (V210). */
 #include "base/timeouts.h"
 #include "tests/unit/lib/suite.h"
+#include "volio/cow/cow_streams.h"
 #include "volio/cow/cow_writers.h"
 #include "volio/drl/drl.h"
 #include "volio/resync/window_size.h"
@@ -212,6 +214,27 @@ START_TEST(only_a_lone_writer_becomes_the_coordinator)
 }
 END_TEST
 
+static uint32_t lead_after(struct cow_streams *streams, uint64_t volume, uint32_t region)
+{
+	return cow_stream_lead(
+		cow_streams_note(streams, (struct cow_regions){ volume, region, region + 1 }));
+}
+
+START_TEST(only_an_ascending_writer_gets_copies_ahead)
+{
+	struct cow_streams streams = { 0 };
+
+	for (uint32_t count = 1; count <= 400; count++) {
+		const uint32_t lead = count < 16 ? 0 : count < 256 ? count / 4 : 64;
+
+		ck_assert_uint_eq(lead_after(&streams, 1, count), lead);
+		ck_assert_uint_eq(lead_after(&streams, 1, 10000 + count), lead);
+		ck_assert_uint_eq(lead_after(&streams, 2, 1000 - count), 0);
+		ck_assert_uint_eq(lead_after(&streams, 3, count * STEP % REGIONS), 0);
+	}
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("volio adapt");
@@ -228,6 +251,7 @@ int main(void)
 	tcase_add_loop_test(all, the_depth_of_a_resync_settles_near_what_the_disks_serve_at_once, 1,
 			    9);
 	tcase_add_test(all, only_a_lone_writer_becomes_the_coordinator);
+	tcase_add_test(all, only_an_ascending_writer_gets_copies_ahead);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

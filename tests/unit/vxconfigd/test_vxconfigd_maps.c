@@ -220,6 +220,33 @@ START_TEST(the_maps_grow_with_the_volume)
 }
 END_TEST
 
+START_TEST(local_disks_get_smaller_grains_where_there_is_room)
+{
+	const uint64_t tib = UINT64_C(1) << 31;
+
+	for (size_t i = 0; i < s->config->n_dm; i++) {
+		s->config->dm[i]->pub_len = 4 * tib;
+	}
+	sample_do(s, "vxassist -g data make san 1g layout=mirror nlog=2");
+	s->config->dg->fss = true;
+	sample_do(s, "vxassist -g data make small 1g layout=mirror nlog=2");
+	sample_do(s, "vxassist -g data make chosen 1g layout=mirror nlog=2 regionsize=512k");
+	sample_do(s, "vxassist -g data make large 2t layout=mirror nlog=2");
+	ck_assert_uint_eq(sample_vol(s, "san")->grain_len, 512);
+	ck_assert_uint_eq(sample_vol(s, "small")->grain_len, 128);
+	ck_assert_uint_eq(sample_vol(s, "chosen")->grain_len, 1024);
+	ck_assert_uint_eq(sample_vol(s, "large")->grain_len, 512);
+
+	sample_do(s, "vxedit -g data -rf rm san small chosen large");
+	for (size_t i = 0; i < s->config->n_dm; i++) {
+		s->config->dm[i]->pub_len = tib + tib / 4096; /* 256 MiB are left for a log. */
+	}
+	sample_do(s, "vxassist -g data make tight 1t layout=mirror nlog=2 d1 d2");
+	ck_assert(has_maps("tight"));
+	ck_assert_uint_eq(sample_vol(s, "tight")->grain_len, 512);
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("vxconfigd maps");
@@ -233,6 +260,7 @@ int main(void)
 	tcase_add_test(all, old_logs_are_converted_with_their_generation);
 	tcase_add_test(all, a_command_that_fitted_still_fits);
 	tcase_add_test(all, the_maps_grow_with_the_volume);
+	tcase_add_test(all, local_disks_get_smaller_grains_where_there_is_room);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

@@ -14,6 +14,8 @@
 #include "vxconfigd/plan/work/plan_end.h"
 
 #define CONVERT_VOLUMES_MAX 8 /* in one transaction, which suspends them all */
+#define SMALL_GRAIN_SECTORS 128 /* 64 KiB */
+#define SMALL_GRAINS_VOLUME_SECTORS (UINT64_C(1) << 31) /* 1 TiB, for which a log needs 720 MiB */
 
 /* ---- room ---- */
 
@@ -134,6 +136,19 @@ static bool maps_make_room(struct plan_work *work, Vx__Vol *vol, uint64_t grain_
 	return true;
 }
 
+/*
+ * A host with local disks misses writes at each restart, and gets them over the network. So a volume
+ * in such a group starts with smaller grains, if its logs have room for them.
+ */
+static bool maps_make_room_by_default(struct plan_work *work, Vx__Vol *vol, bool is_converted)
+{
+	const bool wants_small_grains = vol->grain_len == 0 && work->after->dg->fss &&
+					vol->len <= SMALL_GRAINS_VOLUME_SECTORS;
+
+	return (wants_small_grains && maps_make_room(work, vol, SMALL_GRAIN_SECTORS, is_converted)) ||
+	       maps_make_room(work, vol, vol->grain_len ?: map_grain_len(vol->len), is_converted);
+}
+
 /* ---- the logs that a verb initializes ---- */
 
 static void warn_no_room(struct plan_work *work, const Vx__Vol *vol, uint64_t grain_len)
@@ -158,16 +173,15 @@ static void volume_finish(struct plan_work *work, Vx__Vol *vol)
 	bool begins = protocol_has(work->env->protocol, FEATURE_CHANGE_MAPS) &&
 		      (old == NULL || volume_plexes(work->before, old).logs_valid == 0) &&
 		      volume_plexes(work->after, vol).logs_valid > 0;
-	uint64_t grain_len = vol->grain_len ?: map_grain_len(vol->len);
 
 	if (begins && work->attrs.regionsize.text != NULL) {
-		vol->grain_len = grain_len = work->attrs.regionsize.number;
+		vol->grain_len = work->attrs.regionsize.number;
 	}
 	if (!has_maps && !begins) {
 		return;
 	}
-	if (!maps_make_room(work, vol, grain_len, false)) {
-		warn_no_room(work, vol, grain_len);
+	if (!maps_make_room_by_default(work, vol, false)) {
+		warn_no_room(work, vol, vol->grain_len ?: map_grain_len(vol->len));
 		maps_end(vol);
 		return;
 	}
@@ -298,7 +312,7 @@ int plan_maps_convert(const Vx__Config *config, const struct plan_env *env, stru
 		Vx__Vol *vol = work.after->vol[i];
 
 		if (wanted[i] && logs_are_accessible(&work, vol) &&
-		    maps_make_room(&work, vol, vol->grain_len ?: map_grain_len(vol->len), true)) {
+		    maps_make_room_by_default(&work, vol, true)) {
 			maps_begin(work.after, vol);
 			plan_add_log(work.plan, vol->rid, false);
 			plan_quiesce(&work, vol->rid);
