@@ -91,5 +91,5 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
     return part.result(
         [part.row(f"pgbench, {CLIENTS} clients", "per_s", "volume pgbench", ("bare pgbench", "bare disk"), goal),
          part.row("the same on disks that report a cache", "per_s", "volume-cache pgbench",
-                  ("bare-cache pgbench", "bare disk"), Goal(">=", 0.85))] +
+                  ("bare-cache pgbench", "bare disk"), Goal(">=", 0.88))] +
         [part.row(what, "per_s", f"volume {what}", (f"bare {what}", "bare disk"), goal) for what in LOADS])

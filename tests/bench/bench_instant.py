@@ -20,8 +20,6 @@ REGION_KIB = 64
 ORIGIN_MIB = sized(768, 6)
 CACHE_MIB = ORIGIN_MIB + sized(64, 10)
 DEPTH = 16
-ASCENDING = f"--rw=write:{REGION_KIB - 4}k"
-RANDOM = f"--rw=randwrite --blockalign={REGION_KIB}k --norandommap"
 RATE = sized("1000", "50")  # writes a second of each node while a snapshot is taken
 RAW = f"/dev/vx/rdsk/{GROUP}"
 PEER_ORIGIN, PEER_TARGET = "/dev/vxdisk/d4", "/dev/vxdisk/d5"
@@ -49,12 +47,24 @@ def fio_rate(part: Part, uri: str, loads: list[tuple[str, str]]) -> float:
     return float(1000 * writes / max(1, max(ends) - min(starts)))
 
 
-def first_writes(part: Part, uri: str, nodes: str, depth: int = DEPTH, order: str = ASCENDING) -> float:
+def shuffled_load(part: Part, node: str, first_mib: int, mib: int) -> str:
+    """fio's own random order would visit some regions twice, so it replays a list."""
+    path, step = f"/run/shuffled-{first_mib}.log", REGION_KIB << 10
+    part.sh(f"{{ printf 'fio version 2 iolog\\nv add\\nv open\\n'; "
+            f"seq {first_mib << 20} {step} {((first_mib + mib) << 20) - 1} | shuf | sed 's/.*/v write & 4096/'; }} >{path}", node)
+    return f"--read_iolog={path} --filename=v"
+
+
+def first_writes(part: Part, uri: str, nodes: str, depth: int = DEPTH, is_random: bool = False) -> float:
     """Each region gets one write. The nodes divide the volume; at depth 1 a quarter of it is enough."""
     mib = ORIGIN_MIB // len(nodes) // (4 if depth == 1 else 1)
-    return fio_rate(part, uri, [(node, f"{order} --offset={index * mib}m --size={mib}m "
-                                       f"--number_ios={mib * 1024 // REGION_KIB} --iodepth={depth}")
-                                for index, node in enumerate(nodes)])
+
+    def load(node: str, first_mib: int) -> str:
+        if is_random:
+            return shuffled_load(part, node, first_mib, mib)
+        return f"--rw=write:{REGION_KIB - 4}k --offset={first_mib}m --size={mib}m --number_ios={mib * 1024 // REGION_KIB}"
+
+    return fio_rate(part, uri, [(node, f"{load(node, index * mib)} --iodepth={depth}") for index, node in enumerate(nodes)])
 
 
 def random_writes(part: Part, seconds: float) -> float:
@@ -75,14 +85,14 @@ def snapshots_remove(part: Part, names: str) -> None:
     part.sh(f"vxedit -g {GROUP} -rf rm {names}")
 
 
-def ours_first(part: Part, nodes: str, depth: int = DEPTH, count: int = 1, order: str = ASCENDING) -> float:
+def ours_first(part: Part, nodes: str, depth: int = DEPTH, count: int = 1, is_random: bool = False) -> float:
     names = snapshots_make(part, count)
-    rate = first_writes(part, uri_of("v"), nodes, depth, order)
+    rate = first_writes(part, uri_of("v"), nodes, depth, is_random)
     snapshots_remove(part, names)
     return rate
 
 
-def peer_first(part: Part, clients: int, depth: int = DEPTH, order: str = ASCENDING) -> float:
+def peer_first(part: Part, clients: int, depth: int = DEPTH, is_random: bool = False) -> float:
     """QEMU cannot share its filter between nodes, so all its clients run on one."""
     direct = "cache.direct=on,aio=io_uring,locking=off"
     part.sh(f"qemu-img create -q -f qcow2 {PEER_TARGET} {ORIGIN_MIB}M; qemu-storage-daemon --daemonize --pidfile /run/peer.pid "
@@ -92,7 +102,7 @@ def peer_first(part: Part, clients: int, depth: int = DEPTH, order: str = ASCEND
             "--blockdev driver=copy-before-write,node-name=cbw,file=origin,target=target "
             "--nbd-server addr.type=unix,addr.path=/run/peer.sock,max-connections=16 "
             "--export type=nbd,id=nbd,node-name=cbw,writable=on")
-    rate = first_writes(part, PEER, "a" * clients, depth, order)
+    rate = first_writes(part, PEER, "a" * clients, depth, is_random)
     part.sh("kill $(cat /run/peer.pid); while [ -e /run/peer.pid ]; do sleep 0.05; done")
     return rate
 
@@ -104,8 +114,8 @@ def measure_first_writes(part: Part) -> None:
     part.note("remote", ours_first(part, "b"))
     part.note("peer three", peer_first(part, 3))
     part.note("three", ours_first(part, "abc"))
-    part.note("peer random", peer_first(part, 3, order=RANDOM))
-    part.note("random", ours_first(part, "abc", order=RANDOM))
+    part.note("peer random", peer_first(part, 3, is_random=True))
+    part.note("random", ours_first(part, "abc", is_random=True))
     part.note("peer single", peer_first(part, 1, depth=1))
     part.note("single", ours_first(part, "a", depth=1))
 

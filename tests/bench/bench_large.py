@@ -20,6 +20,7 @@ BARE_DISK = "/dev/vxdisk/d4"
 SCATTERED_WRITES = sized(2560, 16)
 THIN_DATA_MIB = sized(33, 2)
 RESYNC_MIB = sized(2048, 16)
+DISCARD_GIB = sized(1024, 2)
 THIN_MIB = sized(1024, 16)
 WARM_UP_S = sized(0.5, 0.1)
 RAW = f"/dev/vx/rdsk/{GROUP}"
@@ -81,6 +82,14 @@ def measure_thin(part: Part) -> None:
     remove(part, "v")
 
 
+def measure_discard(part: Part) -> None:
+    part.sh(f"vxassist -g {GROUP} make v {DISCARD_GIB}g layout=mirror logtype=drl block=on d1 d2")
+    part.wait_for_file(f"/dev/vx/blk/{GROUP}/v")
+    part.note("discard", part.seconds(f"blkdiscard -f /dev/vx/blk/{GROUP}/v"))
+    part.note("bare discard", part.seconds(f"blkdiscard -f --length {DISCARD_GIB}G {BARE_DISK}"))
+    remove(part, "v")
+
+
 def resident_kib(part: Part) -> float:
     return float(part.sh("awk '/^VmRSS/ { print $2 }' /proc/$(pidof vxiod)/status"))
 
@@ -120,6 +129,7 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
             say(f"large volumes, {number + 1} of {rounds}")
             measure_copies(part)
             measure_thin(part)
+            measure_discard(part)
             measure_writes(part, 3 * seconds)
             measure_resync(part)
 
@@ -133,6 +143,8 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
         part.row(f"{size}: time until then", "s", "make s"),
         part.row(f"allocated by a new mirror of {THIN_MIB / 1024:.2g} GiB", "kib", "thin", ("thin data", "of data"),
                  Goal("<=", 1.2)),
+        part.row(f"blkdiscard of an empty mirror of {gib_text(DISCARD_GIB)}", "s", "discard", ("bare discard", "bare disk"),
+                 Goal("<=", 2, "ours")),
         part.row(f"{size}: mkfs.xfs with its discard", "s", "mkfs", ("bare mkfs", "bare disk"), Goal("<=", 10)),
         part.row(f"{size}: 4 KiB random write, depth 32", "iops", "logged", ("logless", "no log"), Goal(">=", 0.4)),
         part.row("vxiod's memory for a TiB under that load", "kib", "logged memory", goal=Goal("<=", 4 << 10, "ours")),
