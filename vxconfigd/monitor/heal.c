@@ -93,19 +93,36 @@ int heal_plan(struct group *group, enum internal_verb verb, const Vx__Config *co
 	return heal_pass_plan(heal->pass, verb, config, env, out_plan);
 }
 
-static void disks_refresh(struct heal_group *heal, const struct group *group, uint64_t now_ms)
+/* Each tick asks this, so it reads only the plexes as long as none has failed. */
+static void disks_mark_failed(const Vx__Config *config, struct heal_entry *list)
 {
-	const Vx__Config *config = group->config;
-	struct heal_entry *list = record_alloc(config->n_dm + 1, sizeof(*list));
+	bool has_failed_plex = false;
 
+	for_each_plex (plex, config) {
+		has_failed_plex |= heal_wants_plex(config, plex);
+	}
+	if (!has_failed_plex) {
+		return;
+	}
 	for_each_subdisk (sd, config) {
 		if (heal_wants_plex(config, subdisk_plex(config, sd))) {
 			list[record_index(config, RECORD_DM, sd->dm_rid)].has_failed_plex = true;
 		}
 	}
+}
+
+static void disks_refresh(struct heal_group *heal, const struct group *group, uint64_t now_ms)
+{
+	const Vx__Config *config = group->config;
+	struct heal_entry *list = record_alloc(config->n_dm + 1, sizeof(*list));
+
+	disks_mark_failed(config, list);
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const Vx__Dm *dm = config->dm[i];
-		const struct heal_entry *old = heal_group_disk(heal, dm->diskid);
+		const bool has_kept_index =
+			i < heal->disk_count && strcmp(heal->disk[i].diskid, dm->diskid) == 0;
+		const struct heal_entry *old =
+			has_kept_index ? &heal->disk[i] : heal_group_disk(heal, dm->diskid);
 		struct heal_entry *disk = &list[i];
 
 		snprintf(disk->diskid, sizeof(disk->diskid), "%s", dm->diskid);

@@ -5,6 +5,7 @@
 #include <check.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
@@ -226,6 +227,55 @@ START_TEST(mail_wakes_the_ring)
 }
 END_TEST
 
+static bool main_thread_polls(void)
+{
+	char text[32] = "";
+	const int fd = open("/proc/self/syscall", O_RDONLY | O_CLOEXEC);
+
+	ck_assert(fd >= 0 && read(fd, text, sizeof(text) - 1) > 0);
+	close(fd);
+
+	const long call = strtol(text, NULL, 10);
+
+#ifdef SYS_poll
+	return call == SYS_poll;
+#else
+	return call == SYS_ppoll;
+#endif
+}
+
+static void *post_when_idle(void *box)
+{
+	static struct mail mail = { .fn = mail_on_arrived };
+
+	while (!main_thread_polls()) {
+		usleep(2000);
+	}
+	mailbox_post(box, &mail);
+	return NULL;
+}
+
+/* A sleep in the ring counts as iowait. Without wake-ups these rounds would outlast the test. */
+START_TEST(an_idle_thread_sleeps_outside_the_ring_and_is_woken)
+{
+	struct mailbox box;
+	pthread_t poster = 0;
+
+	ring_make(RING_IO_URING);
+	ck_assert_int_eq(mailbox_open(&box), 0);
+	mailbox_listen(&box, ring);
+	for (unsigned int round = 0; round < 70; round++) {
+		ends = 0;
+		ck_assert_int_eq(pthread_create(&poster, NULL, post_when_idle, &box), 0);
+		while (ends == 0) {
+			ck_assert_int_eq(ring_wait(ring, true), 0);
+			ring_dispatch(ring);
+		}
+		ck_assert_int_eq(pthread_join(poster, NULL), 0);
+	}
+}
+END_TEST
+
 START_TEST(hanging_disks_hold_up_no_other)
 {
 	static struct call flush[HANGING_DISKS][FLUSHES_PER_DISK];
@@ -300,6 +350,9 @@ int main(void)
 	tcase_add_loop_test(all, a_shutdown_ends_what_waits, first, RING_THREADS + 1);
 	tcase_add_loop_test(all, a_cancelled_read_takes_nothing, first, RING_THREADS + 1);
 	tcase_add_loop_test(all, mail_wakes_the_ring, first, RING_THREADS + 1);
+	if (first == RING_IO_URING) {
+		tcase_add_test(all, an_idle_thread_sleeps_outside_the_ring_and_is_woken);
+	}
 	tcase_add_test(all, hanging_disks_hold_up_no_other);
 	tcase_add_test(all, no_transfer_is_forgotten);
 	suite_add_tcase(suite, all);
