@@ -4,7 +4,7 @@
 # peers.sh - what the benchmarks against other products share. Each sets RESULTS, a file, and DEVICE, the device of each peer.
 
 ROUNDS=${ROUNDS:-3} RUNTIME=${RUNTIME:-5} LATENCY_MS=${LATENCY_MS:-20}
-LOADS="randread:4k:2 randwrite:4k:2 write:64k:2"
+LOADS=${LOADS:-randread:4k:2 randwrite:4k:2 write:64k:2}
 [ -x "$TREE/build/tests/labarray" ] || fatal "The benchmark needs build/tests/labarray. Run 'make build'."
 
 # record WHAT PEER VALUE
