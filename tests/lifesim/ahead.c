@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* V210: the volumes of a run are too small for a stream, so a feature copies ahead of each write. */
+/* V210: the volumes of a run are too small for a stream, so a feature copies ahead of each write.
+ */
 #include "tests/lifesim/world.h"
 #include "tests/lifesim/wrap.h"
 #include "volio/cow/cow_streams.h"

@@ -53,8 +53,8 @@ struct process {
 };
 
 struct world {
-	uint32_t ring_stall_ms; /* that Corosync reports; 0: its default */
-	bool hands_over_early;	/* V183 */
+	uint32_t ring_stall_ms;	 /* that Corosync reports; 0: its default */
+	bool hands_over_early;	 /* V183 */
 	bool copies_ahead_early; /* V210 */
 	uint64_t now_us;
 	bool trace;

@@ -56,8 +56,9 @@ static void stream_run(struct instant *instant, struct cow_stream *stream)
 
 void ahead_on_request(struct instant *instant, const Vx__CowRange *range)
 {
-	struct cow_stream *stream = cow_streams_note(
-		&instant->streams, (struct cow_regions){ range->vol_rid, range->first, range->end });
+	struct cow_stream *stream =
+		cow_streams_note(&instant->streams,
+				 (struct cow_regions){ range->vol_rid, range->first, range->end });
 
 	stream->end = MAX(stream->end, stream->asked + cow_stream_lead(stream));
 }

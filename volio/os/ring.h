@@ -35,8 +35,8 @@ static inline const char *ring_kind_name(enum ring_kind kind)
 /* To be called by the thread that will use it. 0 or -errno. */
 int ring_create(enum ring_kind kind, unsigned int entries, struct ring **out_ring);
 void ring_destroy(struct ring *ring);
-/* Submits what was prepared and waits for at least one completion; look: it may look for one before it sleeps, and may
- * return with none after a long sleep. 0 or -errno. */
+/* Submits what was prepared and waits for at least one completion; look: it may look for one before it sleeps. 0 or
+ * -errno. */
 int ring_wait(struct ring *ring, bool look);
 /* The same, but for a moment it waits for so many completions, to save calls. It may return with none. */
 int ring_wait_for(struct ring *ring, unsigned int count);

@@ -5,13 +5,10 @@
 #include <assert.h>
 #include <errno.h>
 #include <poll.h>
-#include <stdatomic.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/eventfd.h>
 #include <time.h>
-#include <unistd.h>
 
 #include <liburing.h>
 
@@ -24,7 +21,11 @@
 #define RING_FILES 1024 /* a file is registered under its own number: higher ones are not */
 #define RING_LOOK_NS 50000
 #define RING_WAIT_FOR_NS 10000000 /* longer than a tick of the kernel, whose timer then needs no reprogramming */
-#define RING_IDLE_MS 1000 /* An idle thread looks at its ring at least this often. */
+
+#ifndef IORING_FEAT_NO_IOWAIT /* Linux 6.15 */
+#define IORING_FEAT_NO_IOWAIT (1U << 17)
+#define IORING_ENTER_NO_IOWAIT (1U << 7)
+#endif
 
 struct uring {
 	struct ring base;
@@ -39,20 +40,7 @@ struct uring {
 	} file[RING_FILES];
 	struct ring_mate *mate; /* NULL: it works alone */
 	bool is_quick; /* the last wait that looked was short */
-	int idle_fd;   /* the eventfd on which an idle thread sleeps, or -1 */
 };
-
-/* Without the eventfd an idle thread sleeps in the ring, which only distorts the statistics. */
-static int idle_fd_create(struct io_uring *uring)
-{
-	const int fd = (uring->features & IORING_FEAT_EXT_ARG) != 0 ? eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK) : -1;
-
-	if (fd >= 0 && (io_uring_cq_eventfd_toggle(uring, false) != 0 || io_uring_register_eventfd(uring, fd) != 0)) {
-		close(fd);
-		return -1;
-	}
-	return fd;
-}
 
 static int uring_create(unsigned int entries, struct ring **out_ring)
 {
@@ -86,7 +74,6 @@ static int uring_create(unsigned int entries, struct ring **out_ring)
 	(void)io_uring_register_iowq_max_workers(&ring->uring, (unsigned int[]){ RING_WORKERS, 0 });
 	(void)io_uring_register_buffers_sparse(&ring->uring, RING_BUFFERS);
 	(void)io_uring_register_files_sparse(&ring->uring, RING_FILES);
-	ring->idle_fd = idle_fd_create(&ring->uring);
 	*out_ring = &ring->base;
 	return 0;
 }
@@ -96,9 +83,6 @@ static void uring_destroy(struct ring *base)
 	struct uring *ring = (struct uring *)base;
 
 	io_uring_queue_exit(&ring->uring);
-	if (ring->idle_fd >= 0) {
-		close(ring->idle_fd);
-	}
 	free(ring);
 }
 
@@ -187,16 +171,15 @@ static bool ring_has_news(const struct uring *ring)
 
 /*
  * The kernel counts a sleep in the ring as iowait while any request is pending, and the reads of the front ends always are.
- * An idle server would seem to wait for its disks. So a thread that has had no news for a moment sleeps on an eventfd.
+ * So a thread that has had no news for a moment asks it not to, where it can. A sleep on the ring's eventfd would serve older
+ * kernels too, but they delay or lose its wake-ups.
  */
 static int ring_sleep(struct uring *ring)
 {
 	struct __kernel_timespec limit = { .tv_nsec = RING_WAIT_FOR_NS };
-	struct pollfd idle = { .fd = ring->idle_fd, .events = POLLIN };
 	struct io_uring_cqe *cqe;
-	eventfd_t count;
 
-	if (ring->idle_fd < 0) {
+	if ((ring->uring.features & IORING_FEAT_NO_IOWAIT) == 0) {
 		return io_uring_submit_and_wait(&ring->uring, 1);
 	}
 
@@ -205,14 +188,7 @@ static int ring_sleep(struct uring *ring)
 	if ((rc < 0 && rc != -ETIME) || io_uring_cq_ready(&ring->uring) > 0 || io_uring_sq_ready(&ring->uring) > 0) {
 		return rc == -ETIME ? 0 : rc;
 	}
-	(void)io_uring_cq_eventfd_toggle(&ring->uring, true);
-	atomic_thread_fence(memory_order_seq_cst); /* Later news signal the eventfd. */
-	if (!ring_has_news(ring)) {
-		(void)poll(&idle, 1, RING_IDLE_MS);
-	}
-	(void)io_uring_cq_eventfd_toggle(&ring->uring, false);
-	(void)eventfd_read(ring->idle_fd, &count);
-	return io_uring_get_events(&ring->uring);
+	return io_uring_enter((unsigned int)ring->uring.ring_fd, 0, 1, IORING_ENTER_GETEVENTS | IORING_ENTER_NO_IOWAIT, NULL);
 }
 
 /*

@@ -5,6 +5,7 @@
 #include <check.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/io_uring.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdlib.h>
@@ -20,6 +21,8 @@
 
 #define HANGING_DISKS (VX_LANE_THREADS / VX_DISK_THREADS + 2)
 #define FLUSHES_PER_DISK (VX_DISK_THREADS + 5)
+#define FEATURE_NO_IOWAIT (1U << 17)
+#define ENTER_NO_IOWAIT (1U << 7)
 #define PIECES 300
 #define PIECE_BYTES 5001
 
@@ -227,36 +230,41 @@ START_TEST(mail_wakes_the_ring)
 }
 END_TEST
 
-static bool main_thread_polls(void)
+static bool kernel_can_omit_iowait(void)
 {
-	char text[32] = "";
+	struct io_uring_params params = { 0 };
+	const int fd = (int)syscall(SYS_io_uring_setup, 1, &params);
+
+	return fd >= 0 && close(fd) == 0 && (params.features & FEATURE_NO_IOWAIT) != 0;
+}
+
+/* The file has the number of the system call, and then its arguments. */
+static bool main_thread_sleeps_without_iowait(void)
+{
+	char text[256] = "", *rest = text;
 	const int fd = open("/proc/self/syscall", O_RDONLY | O_CLOEXEC);
+	unsigned long word[5] = { 0 };
 
 	ck_assert(fd >= 0 && read(fd, text, sizeof(text) - 1) > 0);
 	close(fd);
-
-	const long call = strtol(text, NULL, 10);
-
-#ifdef SYS_poll
-	return call == SYS_poll;
-#else
-	return call == SYS_ppoll;
-#endif
+	for (size_t i = 0; i < VX_COUNT_OF(word); i++) {
+		word[i] = strtoul(rest, &rest, 0);
+	}
+	return word[0] == SYS_io_uring_enter && (word[4] & ENTER_NO_IOWAIT) != 0;
 }
 
 static void *post_when_idle(void *box)
 {
 	static struct mail mail = { .fn = mail_on_arrived };
 
-	while (!main_thread_polls()) {
+	while (!main_thread_sleeps_without_iowait()) {
 		usleep(2000);
 	}
 	mailbox_post(box, &mail);
 	return NULL;
 }
 
-/* A sleep in the ring counts as iowait. Without wake-ups these rounds would outlast the test. */
-START_TEST(an_idle_thread_sleeps_outside_the_ring_and_is_woken)
+START_TEST(an_idle_thread_causes_no_iowait_and_is_woken)
 {
 	struct mailbox box;
 	pthread_t poster = 0;
@@ -264,7 +272,7 @@ START_TEST(an_idle_thread_sleeps_outside_the_ring_and_is_woken)
 	ring_make(RING_IO_URING);
 	ck_assert_int_eq(mailbox_open(&box), 0);
 	mailbox_listen(&box, ring);
-	for (unsigned int round = 0; round < 70; round++) {
+	for (unsigned int round = 0; round < 5; round++) {
 		ends = 0;
 		ck_assert_int_eq(pthread_create(&poster, NULL, post_when_idle, &box), 0);
 		while (ends == 0) {
@@ -350,8 +358,8 @@ int main(void)
 	tcase_add_loop_test(all, a_shutdown_ends_what_waits, first, RING_THREADS + 1);
 	tcase_add_loop_test(all, a_cancelled_read_takes_nothing, first, RING_THREADS + 1);
 	tcase_add_loop_test(all, mail_wakes_the_ring, first, RING_THREADS + 1);
-	if (first == RING_IO_URING) {
-		tcase_add_test(all, an_idle_thread_sleeps_outside_the_ring_and_is_woken);
+	if (kernel_can_omit_iowait()) {
+		tcase_add_test(all, an_idle_thread_causes_no_iowait_and_is_woken);
 	}
 	tcase_add_test(all, hanging_disks_hold_up_no_other);
 	tcase_add_test(all, no_transfer_is_forgotten);

@@ -13,7 +13,7 @@
 #include "vxconfigd/plan/allocation/allocate.h"
 #include "vxconfigd/plan/work/plan_end.h"
 
-#define CONVERT_VOLUMES_MAX 8 /* in one transaction, which suspends them all */
+#define CONVERT_VOLUMES_MAX 8	/* in one transaction, which suspends them all */
 #define SMALL_GRAIN_SECTORS 128 /* 64 KiB */
 #define SMALL_GRAINS_VOLUME_SECTORS (UINT64_C(1) << 31) /* 1 TiB, for which a log needs 720 MiB */
 
@@ -137,15 +137,16 @@ static bool maps_make_room(struct plan_work *work, Vx__Vol *vol, uint64_t grain_
 }
 
 /*
- * A host with local disks misses writes at each restart, and gets them over the network. So a volume
- * in such a group starts with smaller grains, if its logs have room for them.
+ * A host with local disks misses writes at each restart, and gets them over the network. So a
+ * volume in such a group starts with smaller grains, if its logs have room for them.
  */
 static bool maps_make_room_by_default(struct plan_work *work, Vx__Vol *vol, bool is_converted)
 {
 	const bool wants_small_grains = vol->grain_len == 0 && work->after->dg->fss &&
 					vol->len <= SMALL_GRAINS_VOLUME_SECTORS;
 
-	return (wants_small_grains && maps_make_room(work, vol, SMALL_GRAIN_SECTORS, is_converted)) ||
+	return (wants_small_grains &&
+		maps_make_room(work, vol, SMALL_GRAIN_SECTORS, is_converted)) ||
 	       maps_make_room(work, vol, vol->grain_len ?: map_grain_len(vol->len), is_converted);
 }
 
