@@ -113,13 +113,13 @@
 #define VX_ABORT_AGAIN_MAX_MS 240000 /* ... twice as late each time, to this */
 #define VX_ABORT_FORGET_MS 600000  /* ... until it has been well for so long */
 #define VX_DISKS_LATE_MS 30000	   /* after a boot the ways to some disks may come later than the node */
-#define VX_MOVE_POLL_MS 250 /* a utility that waits for a move asks this often */
 #define VX_LOOKOUT_MS 10000	  /* between two looks for a disk that a group misses */
+#define VX_LOOKOUT_SOON_MS 500	  /* ... the first one after a new view */
 #define VX_BACKUP_PAUSE_MS 200	  /* the writer of backups rests at least this long between two rounds, */
 #define VX_BACKUP_PAUSE_MAX_MS 5000 /* ... and at most this long */
 #define VX_BACKUP_RETRY_MS 30000  /* after a backup that could not be written */
 #define VX_BACKUP_EXIT_MS 3000	  /* an ending vxconfigd waits for the last backups */
-#define VX_LOOKOUT_SOON_MS 500	  /* ... the first one after a new view */
+#define VX_STEP_AGAIN_MS 5000	  /* until the master repeats a background step that has achieved nothing */
 #define VX_GONE_MS 1000		  /* so long no disk has come or gone before any counts as lost (V58) */
 #define VX_HEARTBEAT_MS 1000	  /* between two heartbeats of a disk; well below the 4 s after which a region is cleared */
 #define VX_HEARTBEAT_LATE_MS 1500 /* D57: a heartbeat without an answer for so long makes all nodes scan */

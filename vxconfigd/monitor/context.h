@@ -6,6 +6,13 @@
 #include "vxconfigd/group/configd.h"
 #include "vxconfigd/monitor/gone.h"
 
+struct step_chain {
+	unsigned int requests; /* those that await their reply */
+	bool has_progressed;   /* One of the last requests has succeeded. */
+	uint64_t again_ms;     /* Requests that have all failed are not repeated before then. */
+	struct loop_timer timer;
+};
+
 struct monitor_context {
 	struct gone gone;
 	struct heal *heal; /* heal.c; NULL: healing is switched off */
@@ -25,11 +32,7 @@ struct monitor_context {
 	uint64_t side_asked_ms; /* when another master was last asked for */
 	size_t side_turn;
 
-	/* group_moves.c */
-	unsigned int move_requests; /* those that await their reply */
-	bool moves_progressed;	    /* one of the last requests has succeeded */
-	uint64_t move_again_ms;	    /* requests that all failed are not repeated before then */
-	struct loop_timer move_timer;
+	struct step_chain chain; /* steps.c */
 
 	/* outage.c */
 	uint64_t outage_next_ms; /* the nodes are not asked for their disks before then (V55) */

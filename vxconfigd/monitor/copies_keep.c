@@ -7,7 +7,7 @@
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/monitor/internal.h"
 
-static bool keep_is_needed(const struct group *group)
+bool copies_keep_is_needed(const struct group *group)
 {
 	Vx__Config *config;
 	bool changed;
@@ -30,7 +30,7 @@ void copies_keep(struct configd *configd)
 
 	TAILQ_FOREACH(group, &configd->groups, next)
 	{
-		if (keep_is_needed(group)) {
+		if (copies_keep_is_needed(group)) {
 			internal_for_group(group, INTERNAL_COPIES);
 		}
 	}

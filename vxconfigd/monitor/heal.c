@@ -24,7 +24,7 @@
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/heal_group.h"
 #include "vxconfigd/monitor/internal.h"
-#include "vxconfigd/monitor/relayouts.h"
+#include "vxconfigd/monitor/steps.h"
 #include "vxconfigd/server/server.h"
 
 struct heal {
@@ -275,7 +275,7 @@ static void heal_on_time(void *ctx)
 		next = LIST_NEXT(heal, link);
 		group_tick(heal, has_same_members);
 	}
-	relayouts_continue(configd);
+	steps_on_tick(configd);
 	loop_timer_set(configd->loop, &all->timer, VX_HEARTBEAT_MS, heal_on_time, configd);
 }
 

@@ -21,17 +21,11 @@
 #include "vxconfigd/disk/disk_exports.h"
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/monitor/context.h"
-#include "vxconfigd/monitor/copies_keep.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/private.h"
-#include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/sight.h"
-#include "vxconfigd/monitor/group_moves.h"
-#include "vxconfigd/monitor/relayouts.h"
-#include "vxconfigd/plan/snapshot/plan_snapshot.h"
+#include "vxconfigd/monitor/steps.h"
 #include "vxconfigd/group/group_history.h"
-#include "vxconfigd/plan/volume/plan_maps.h"
-#include "vxconfigd/request/request_queue.h"
 
 static bool lookout_knows(const struct configd *configd, const char *diskid)
 {
@@ -85,34 +79,6 @@ static void lookout_tell(struct configd *configd)
 	lookout_note(configd);
 }
 
-/* V95: the utility takes that step at once, unless it was interrupted. */
-static void lookout_finish_snapshots(struct configd *configd)
-{
-	const struct group *group;
-
-	TAILQ_FOREACH(group, &configd->groups, next)
-	{
-		if (!group->gone && group->state == GROUP_ENABLED && snapshot_find_unfinished(group->config) != NULL &&
-		    !LIFE_MUTANT(V95_FINISH)) {
-			internal_for_group(group, INTERNAL_FINISH);
-		}
-	}
-}
-
-/* V117 */
-static void lookout_convert_logs(struct configd *configd)
-{
-	const struct group *group;
-
-	TAILQ_FOREACH(group, &configd->groups, next)
-	{
-		if (!group->gone && group->state == GROUP_ENABLED &&
-		    protocol_has(request_protocol(configd), FEATURE_CHANGE_MAPS) && maps_are_wanted(group->config)) {
-			internal_for_group(group, INTERNAL_MAPS);
-		}
-	}
-}
-
 /* D48: only a write shows that a disk accepts writes again, and a disabled group is written only for a new view. */
 static bool lookout_retries_writes(const struct group *group)
 {
@@ -164,11 +130,7 @@ static void lookout_decide(struct configd *configd, bool more)
 	}
 	if (cview_is_master(&configd->cluster)) {
 		group_history_update_labels(configd);
-		copies_keep(configd);
-		group_moves_continue(configd);
-		lookout_finish_snapshots(configd);
-		relayouts_continue(configd);
-		lookout_convert_logs(configd);
+		steps_after_scan(configd);
 	}
 }
 

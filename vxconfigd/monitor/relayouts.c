@@ -13,8 +13,6 @@
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/plan/plan.h"
 
-#define STEP_AGAIN_MS (VX_LOOKOUT_MS / 2)
-
 struct step {
 	struct configd *configd;
 	char *dgid;
@@ -27,7 +25,7 @@ static void step_refused(struct group *group, const Vx__Vol *vol, const Vx__Repl
 	if (group->relayout_refused_seq != group->config->seq) {
 		group->relayout_refused_seq = group->config->seq;
 		group->relayout_refused_ms = clock_ms();
-	} else if (clock_ms() - group->relayout_refused_ms >= STEP_AGAIN_MS) {
+	} else if (clock_ms() - group->relayout_refused_ms >= VX_STEP_AGAIN_MS) {
 		internal_submit_record(group, INTERNAL_RELAYOUT, vol->rid, vol->name, NULL, 0,
 				       plan_refusal(reply), NULL, NULL);
 	}
@@ -57,32 +55,21 @@ static void step_request(const struct group *group, const Vx__Vol *vol)
 			       step_on_reply, step);
 }
 
-/* An attempt can suspend the volume, so one that has changed nothing is not repeated at once. */
-static void group_continue(struct group *group)
+bool relayouts_are_due(const struct group *group)
 {
-	if (group->config->seq == group->relayout_seq && clock_ms() < group->relayout_again_ms) {
-		return;
-	}
-	for (size_t i = 0; group->config != NULL && i < group->config->n_vol; i++) {
-		const Vx__Vol *vol = group->config->vol[i];
-
+	for_each_volume (vol, group->config) {
 		if (relayout_is_due(group->config, vol)) {
-			group->relayout_seq = group->config->seq;
-			group->relayout_again_ms = clock_ms() + STEP_AGAIN_MS;
-			step_request(group, vol);
+			return group->configd->cluster.settled;
 		}
 	}
+	return false;
 }
 
-void relayouts_continue(struct configd *configd)
+void relayouts_request(const struct group *group)
 {
-	if (!cview_is_master(&configd->cluster) || !configd->cluster.settled) {
-		return;
-	}
-	for (struct group *group = TAILQ_FIRST(&configd->groups); group != NULL;
-	     group = TAILQ_NEXT(group, next)) {
-		if (!group->gone && group->state == GROUP_ENABLED && group->config != NULL) {
-			group_continue(group);
+	for (size_t i = 0; group->config != NULL && i < group->config->n_vol; i++) {
+		if (relayout_is_due(group->config, group->config->vol[i])) {
+			step_request(group, group->config->vol[i]);
 		}
 	}
 }

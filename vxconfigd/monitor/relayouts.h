@@ -3,9 +3,12 @@
 #ifndef VX_VXCONFIGD_MONITOR_RELAYOUTS_H
 #define VX_VXCONFIGD_MONITOR_RELAYOUTS_H
 
-#include "vxconfigd/group/configd.h"
+#include <stdbool.h>
 
-/* Asks for the steps that are due. It may be called often, and on any node. */
-void relayouts_continue(struct configd *configd);
+struct group;
+
+bool relayouts_are_due(const struct group *group);
+/* Requests the next step of each relayout that is due. */
+void relayouts_request(const struct group *group);
 
 #endif

@@ -278,11 +278,6 @@ const char *group_move_step_group(const Vx__GroupMoveStep *step)
 	return step_is_of_source(step) ? step->move->source_dgid : step->move->target_dgid;
 }
 
-const char *group_move_step_peer(const Vx__GroupMoveStep *step)
-{
-	return step_is_of_source(step) ? step->move->target_dgid : step->move->source_dgid;
-}
-
 const char *group_move_step_takes_from(const Vx__GroupMoveStep *step)
 {
 	bool takes = step != NULL && step->move != NULL &&

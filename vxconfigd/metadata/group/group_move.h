@@ -34,9 +34,8 @@ bool group_move_next(const struct group_move_facts *facts, Vx__GroupMoveAction *
 
 /* Returns the group's record of this move, or NULL. config may be NULL. */
 const Vx__GroupMove *group_move_of(const Vx__Config *config, const Vx__GroupMove *move);
-/* Returns the id of the group in which the step is a transaction, and that of the other group. */
+/* Returns the id of the group in which the step is a transaction. */
 const char *group_move_step_group(const Vx__GroupMoveStep *step);
-const char *group_move_step_peer(const Vx__GroupMoveStep *step);
 /* Returns the id of the group from which the step takes labels, or NULL. */
 const char *group_move_step_takes_from(const Vx__GroupMoveStep *step);
 /* Returns true if the disk is among the group's staged records. config may be NULL. */
