@@ -17,7 +17,7 @@
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/tally.h"
 #include "tests/lifesim/wrap.h"
-#include "vxconfigd/cmd/image/image.h"
+#include "vxconfigd/cmd/backup/image.h"
 
 #define ROOT "/backups/"
 #define EXACT "exact" /* In this directory, a script vouches for blocks that the model lacks. */

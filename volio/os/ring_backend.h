@@ -4,7 +4,17 @@
 #ifndef VX_VOLIO_OS_RING_BACKEND_H
 #define VX_VOLIO_OS_RING_BACKEND_H
 
+#include <time.h>
+
 #include "volio/os/ring.h"
+
+static inline uint64_t ring_now_ns(void)
+{
+	struct timespec now = { 0 };
+
+	clock_gettime(CLOCK_MONOTONIC, &now);
+	return (uint64_t)now.tv_sec * 1000000000 + (uint64_t)now.tv_nsec;
+}
 
 struct ring_backend {
 	int (*create)(unsigned int entries, struct ring **out_ring);

@@ -68,14 +68,6 @@ struct thread_ring {
 	struct file *file; /* by descriptor */
 };
 
-static uint64_t now_ns(void)
-{
-	struct timespec now;
-
-	clock_gettime(CLOCK_MONOTONIC, &now);
-	return (uint64_t)now.tv_sec * 1000 * NS_PER_MS + (uint64_t)now.tv_nsec;
-}
-
 /* ---- entries ---- */
 
 /* Takes the entry from its list, and appends it to that one, if any. */
@@ -285,7 +277,7 @@ static int threads_sleep_ms(const struct thread_ring *ring)
 		return -1;
 	}
 
-	const uint64_t now = now_ns();
+	const uint64_t now = ring_now_ns();
 
 	return timer->due_ns <= now ? 0 : (int)((timer->due_ns - now + NS_PER_MS - 1) / NS_PER_MS);
 }
@@ -306,7 +298,7 @@ static int threads_collect(struct thread_ring *ring)
 	mailbox_deliver(&ring->returned);
 	io_pool_wake(ring->pool);
 
-	const uint64_t now = now_ns();
+	const uint64_t now = ring_now_ns();
 
 	while (!TAILQ_EMPTY(&ring->timers) && TAILQ_FIRST(&ring->timers)->due_ns <= now) {
 		entry_end(TAILQ_FIRST(&ring->timers), -ETIME);
@@ -435,7 +427,7 @@ static void threads_after(struct ring *base, struct ring_op *op, uint32_t ms)
 	struct entry *entry = entry_new(ring, op);
 	struct entry *before = TAILQ_LAST(&ring->timers, entry_list);
 
-	entry->due_ns = now_ns() + (uint64_t)ms * NS_PER_MS;
+	entry->due_ns = ring_now_ns() + (uint64_t)ms * NS_PER_MS;
 	while (before != NULL && before->due_ns > entry->due_ns) {
 		before = TAILQ_PREV(before, entry_list, link);
 	}

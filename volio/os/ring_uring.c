@@ -8,7 +8,6 @@
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include <liburing.h>
 
@@ -153,14 +152,6 @@ void ring_set_mate(struct ring *ring, struct ring_mate *mate)
 {
 	assert(ring->backend == &ring_backend_io_uring);
 	((struct uring *)ring)->mate = mate;
-}
-
-static uint64_t ring_now_ns(void)
-{
-	struct timespec now;
-
-	clock_gettime(CLOCK_MONOTONIC, &now);
-	return (uint64_t)now.tv_sec * 1000000000 + (uint64_t)now.tv_nsec;
 }
 
 static bool ring_has_news(const struct uring *ring)

@@ -68,6 +68,12 @@ struct disk_set {
 	struct loop_timer timer;
 };
 
+struct disk *disk_alloc(const char *path);
+void disk_free(struct disk *disk);
+void disks_free(struct disk **disk, size_t count);
+/* Clears the label, and records why the disk cannot be used. */
+__attribute__((format(printf, 3, 4))) void disk_fail(struct disk *disk, int error, const char *format, ...);
+
 struct disk *disk_set_find(const struct disk_set *set, const char *diskid);
 /* The label at path is known to be this: from now on the set shows it, and what a scan that is under
  * way found before does not. */

@@ -16,11 +16,11 @@
 
 enum step_pace {
 	PACE_SCAN, /* once after each scan */
-	/* After a scan, and again at once while it succeeds. A write that fails causes a new view, which a
-	 * scan follows at once, so a failure is not repeated for VX_STEP_AGAIN_MS. */
+	/* After a scan, and again at once while it succeeds. A write that fails causes a new view,
+	 * which a scan follows at once, so a failure is not repeated for VX_STEP_AGAIN_MS. */
 	PACE_CHAIN,
-	/* Once a second. An attempt can suspend a volume, so one that has changed nothing is not repeated
-	 * for VX_STEP_AGAIN_MS. */
+	/* Once a second. An attempt can suspend a volume, so one that has changed nothing is not
+	 * repeated for VX_STEP_AGAIN_MS. */
 	PACE_TICK,
 };
 
@@ -124,8 +124,10 @@ static void steps_run(struct configd *configd, unsigned int paces)
 	}
 	for (const struct step *step = steps; step < steps + VX_COUNT_OF(steps); step++) {
 		for (struct group *group = TAILQ_FIRST(&configd->groups);
-		     group != NULL && (paces & 1U << step->pace) != 0; group = TAILQ_NEXT(group, next)) {
-			if (!group->gone && group->state == GROUP_ENABLED && group->config != NULL) {
+		     group != NULL && (paces & 1U << step->pace) != 0;
+		     group = TAILQ_NEXT(group, next)) {
+			if (!group->gone && group->state == GROUP_ENABLED &&
+			    group->config != NULL) {
 				step_run(step, group);
 			}
 		}

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The changes that the master makes by itself because a disk group's records show unfinished work. */
+/* The changes that the master makes by itself because a disk group's records show unfinished work.
+ */
 #ifndef VX_VXCONFIGD_MONITOR_STEPS_H
 #define VX_VXCONFIGD_MONITOR_STEPS_H
 

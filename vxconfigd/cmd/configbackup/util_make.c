@@ -5,7 +5,7 @@
 #include "base/id.h"
 #include "base/limits.h"
 #include "base/proto.h"
-#include "vxconfigd/cmd/backup/make_prepare.h"
+#include "vxconfigd/cmd/configbackup/make_prepare.h"
 #include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"

@@ -12,7 +12,7 @@
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/utilities.h"
-#include "vxconfigd/cmd/image/backup_failure.h"
+#include "vxconfigd/cmd/backup/backup_failure.h"
 #include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/unit.h"
 

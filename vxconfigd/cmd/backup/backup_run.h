@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What the verbs of vxbackup share. The functions that return an int return an exit code. */
-#ifndef VX_CMD_IMAGE_BACKUP_RUN_H
-#define VX_CMD_IMAGE_BACKUP_RUN_H
+#ifndef VX_CMD_BACKUP_BACKUP_RUN_H
+#define VX_CMD_BACKUP_BACKUP_RUN_H
 
 #include "base/model/backup_tags.h"
-#include "vxconfigd/cmd/image/image.h"
-#include "vxconfigd/cmd/image/repository.h"
+#include "vxconfigd/cmd/backup/image.h"
+#include "vxconfigd/cmd/backup/repository.h"
 
 #define BACKUP_TOOL "vxbackup"
 

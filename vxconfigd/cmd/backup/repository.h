@@ -3,8 +3,8 @@
  * The directory that vxbackup fills (V186). vxbackup(8) describes its files. The functions that
  * return an int return an exit code, and have printed the message.
  */
-#ifndef VX_CMD_IMAGE_REPOSITORY_H
-#define VX_CMD_IMAGE_REPOSITORY_H
+#ifndef VX_CMD_BACKUP_REPOSITORY_H
+#define VX_CMD_BACKUP_REPOSITORY_H
 
 #include <inttypes.h>
 #include <limits.h>

@@ -3,10 +3,10 @@
  * What an increment builds on: a snapshot that still equals the last backup (V185), or else that
  * backup's checkpoint (V202). "volume" is an item of the list "volumes" of a backup.
  */
-#ifndef VX_CMD_IMAGE_BACKUP_BASE_H
-#define VX_CMD_IMAGE_BACKUP_BASE_H
+#ifndef VX_CMD_BACKUP_BACKUP_BASE_H
+#define VX_CMD_BACKUP_BACKUP_BASE_H
 
-#include "vxconfigd/cmd/image/backup_run.h"
+#include "vxconfigd/cmd/backup/backup_run.h"
 
 #define BASE_RESTORED "restored" /* the value of the job's tag after a restore */
 

@@ -4,8 +4,8 @@
  * paths are absolute. Each function returns false after a failure, and leaves the reason in the
  * work.
  */
-#ifndef VX_CMD_IMAGE_IMAGE_H
-#define VX_CMD_IMAGE_IMAGE_H
+#ifndef VX_CMD_BACKUP_IMAGE_H
+#define VX_CMD_BACKUP_IMAGE_H
 
 #include "base/limits.h"
 #include "vxconfigd/cmd/snapshot/snapshot_diff.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The record of a failed backup. */
-#include "vxconfigd/cmd/image/backup_failure.h"
+#include "vxconfigd/cmd/backup/backup_failure.h"
 
 #include <stdlib.h>
 #include <string.h>

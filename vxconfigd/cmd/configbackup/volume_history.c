@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Compares a description with what the backups say happened after it was saved (V83). */
-#include "vxconfigd/cmd/backup/volume_history.h"
+#include "vxconfigd/cmd/configbackup/volume_history.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

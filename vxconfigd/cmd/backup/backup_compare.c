@@ -12,7 +12,7 @@
 #include <json-c/json_object.h>
 
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/image/backup_base.h"
+#include "vxconfigd/cmd/backup/backup_base.h"
 #include "vxconfigd/cmd/print/json.h"
 
 static int differ(struct backup_run *run, const char *image, const char *snapshot,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What an increment builds on. */
-#include "vxconfigd/cmd/image/backup_base.h"
+#include "vxconfigd/cmd/backup/backup_base.h"
 
 #include <inttypes.h>
 #include <string.h>

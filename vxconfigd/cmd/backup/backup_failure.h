@@ -3,10 +3,10 @@
  * A failure stays in a tag of the volumes until their directory gets a good backup. vxstatus reads
  * it there on every node, and the timers of all nodes try again.
  */
-#ifndef VX_CMD_IMAGE_BACKUP_FAILURE_H
-#define VX_CMD_IMAGE_BACKUP_FAILURE_H
+#ifndef VX_CMD_BACKUP_BACKUP_FAILURE_H
+#define VX_CMD_BACKUP_BACKUP_FAILURE_H
 
-#include "vxconfigd/cmd/image/backup_run.h"
+#include "vxconfigd/cmd/backup/backup_run.h"
 
 /* Tags the volumes of the last backup, also renamed ones. It prints nothing, and needs no daemon.
  */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The directory that vxbackup fills. */
-#include "vxconfigd/cmd/image/repository.h"
+#include "vxconfigd/cmd/backup/repository.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Prepares a description for vxmake: which records, and which of their plexes can be trusted. */
-#include "vxconfigd/cmd/backup/make_prepare.h"
+#include "vxconfigd/cmd/configbackup/make_prepare.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/proto.h"
-#include "vxconfigd/cmd/backup/volume_history.h"
+#include "vxconfigd/cmd/configbackup/volume_history.h"
 #include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/metadata/volume/undecided.h"

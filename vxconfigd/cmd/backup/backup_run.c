@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What the verbs of vxbackup share. */
-#include "vxconfigd/cmd/image/backup_run.h"
+#include "vxconfigd/cmd/backup/backup_run.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

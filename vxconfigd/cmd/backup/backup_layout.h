@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What a backup records of a volume apart from its data, and how a restore makes it again. */
-#ifndef VX_CMD_IMAGE_BACKUP_LAYOUT_H
-#define VX_CMD_IMAGE_BACKUP_LAYOUT_H
+#ifndef VX_CMD_BACKUP_BACKUP_LAYOUT_H
+#define VX_CMD_BACKUP_BACKUP_LAYOUT_H
 
-#include "vxconfigd/cmd/image/backup_run.h"
+#include "vxconfigd/cmd/backup/backup_run.h"
 
 /* "volume" is an item of the list "volumes" of a backup. */
 void backup_layout_describe(const Vx__Config *config, const Vx__Vol *vol,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Runs QEMU's tools on the images of volumes, and computes the checksums of images. */
-#include "vxconfigd/cmd/image/image.h"
+#include "vxconfigd/cmd/backup/image.h"
 
 #include <errno.h>
 #include <fcntl.h>

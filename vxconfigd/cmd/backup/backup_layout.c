@@ -3,7 +3,7 @@
  * The layout and the attributes of a volume in a backup. The data is worth more than any of them,
  * so a restore asks for one after the other, and only warns of those that the group cannot give.
  */
-#include "vxconfigd/cmd/image/backup_layout.h"
+#include "vxconfigd/cmd/backup/backup_layout.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
