@@ -206,6 +206,7 @@ struct watched overdue_watch(struct vio *vio, struct ring_op *op, struct iodisk 
 	int fd = admission == LEASE_GO ? iodisk_fd(disk) : -1;
 	struct io_request *owner = request != NULL ? io_buffer_owner(request) : NULL;
 
+	op->expires_ms = writes && disk->gate != NULL ? disk->gate->write_until_ms : 0;
 	if (overdue_has(vio, disk) || overdue_is_to_be_feared(vio, disk, request)) {
 		return (struct watched){ op, -1 };
 	}
@@ -214,7 +215,7 @@ struct watched overdue_watch(struct vio *vio, struct ring_op *op, struct iodisk 
 	}
 	LIST_REMOVE(watch, link);
 	*watch = (struct watch){
-		.op = { .done = watch_on_done, .blocks = disk->blocks },
+		.op = { .done = watch_on_done, .blocks = disk->blocks, .expires_ms = op->expires_ms },
 		.own = op,
 		.vio = vio,
 		.disk = disk,

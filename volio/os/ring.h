@@ -22,6 +22,7 @@ struct ring_op {
 	bool blocks; /* a read or write that the kernel would make this thread wait for: a worker does it */
 	bool polls;  /* The file of this ring_read() is no disk: it has O_NONBLOCK, and poll() tells when it has data. */
 	uint32_t entry; /* belongs to the ring */
+	uint64_t expires_ms; /* V96: a write that the kernel has not got by then ends with -EAGAIN; 0: never */
 };
 
 enum ring_kind { RING_IO_URING, RING_THREADS };

@@ -21,6 +21,7 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "base/loop.h"
 #include "volio/os/io_pool.h"
 #include "volio/os/mailbox.h"
 #include "volio/os/pages.h"
@@ -43,6 +44,7 @@ struct entry {
 	struct ring_call call;
 	struct mail mail;
 	uint64_t due_ns; /* of a timer */
+	uint64_t expires_ms; /* as in the ring_op */
 	int result;
 };
 
@@ -91,7 +93,7 @@ static struct entry *entry_new(struct thread_ring *ring, struct ring_op *op)
 		entry = &ring->entry[ring->entries_used++];
 	}
 	entry_move(entry, NULL);
-	*entry = (struct entry){ .op = op, .ring = ring };
+	*entry = (struct entry){ .op = op, .ring = ring, .expires_ms = op->expires_ms };
 	op->entry = (uint32_t)(entry - ring->entry);
 	return entry;
 }
@@ -156,8 +158,9 @@ static void disk_on_returned(struct mail *mail)
 static void disk_run(void *ctx, void *job)
 {
 	struct entry *entry = job;
+	const bool has_expired = entry->expires_ms != 0 && clock_ms() >= entry->expires_ms;
 
-	entry->result = ring_call_run(&entry->call);
+	entry->result = has_expired ? -EAGAIN : ring_call_run(&entry->call);
 	entry->mail.fn = disk_on_returned;
 	mailbox_post(ctx, &entry->mail);
 }

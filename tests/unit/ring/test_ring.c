@@ -322,6 +322,24 @@ START_TEST(hanging_disks_hold_up_no_other)
 }
 END_TEST
 
+/* V96 */
+START_TEST(a_write_is_not_issued_after_its_lease)
+{
+	const int fd = memfd_create("disk", 0);
+	struct call call;
+
+	ring_make(RING_THREADS);
+	begin(&call)->expires_ms = clock_ms() + 20;
+	ring_write(ring, &call.op, fd, "x", 1, 0, false);
+	usleep(30000);
+	ck_assert_int_eq(result_of(&call), -EAGAIN);
+	ck_assert_int_eq(lseek(fd, 0, SEEK_END), 0);
+	begin(&call)->expires_ms = clock_ms() + 60000;
+	ring_write(ring, &call.op, fd, "x", 1, 0, false);
+	ck_assert_int_eq(result_of(&call), 1);
+}
+END_TEST
+
 /* A lost wake-up would leave one of these bursts waiting for ever. */
 START_TEST(no_transfer_is_forgotten)
 {
@@ -362,6 +380,7 @@ int main(void)
 		tcase_add_test(all, an_idle_thread_causes_no_iowait_and_is_woken);
 	}
 	tcase_add_test(all, hanging_disks_hold_up_no_other);
+	tcase_add_test(all, a_write_is_not_issued_after_its_lease);
 	tcase_add_test(all, no_transfer_is_forgotten);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
