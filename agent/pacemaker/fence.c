@@ -36,7 +36,7 @@ struct fence {
 	const struct fence_ops *ops;
 	void *ctx;
 	bool unsafe_none;
-	bool reservations; /* as the helper last said */
+	bool reservations, is_disabled; /* as the helper last said */
 	struct fence_question asked; /* under way */
 	struct fence_question waiting;
 	uint64_t serial;      /* of the question under way */
@@ -166,7 +166,10 @@ static void fence_on_packet(void *ctx, int revents)
 		fence->ops->connected(fence->ctx);
 		return;
 	case FENCE_RESERVATIONS:
-		fence->reservations = word.reservations;
+		fence->reservations = word.is_set;
+		return;
+	case FENCE_DISABLED:
+		fence->is_disabled = word.is_set;
 		return;
 	case FENCE_UNCOVERED:
 		fence->ops->uncovered(fence->ctx, word.node[0], word.error == 0, word.reason);
@@ -330,6 +333,11 @@ void fence_cancel(struct fence *fence)
 bool fence_uses_reservations(const struct fence *fence)
 {
 	return fence->reservations;
+}
+
+bool fence_is_disabled(const struct fence *fence)
+{
+	return fence->is_disabled;
 }
 
 int fence_create(struct loop *loop, bool unsafe_none, const struct fence_ops *ops, void *ctx,

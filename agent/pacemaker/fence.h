@@ -64,5 +64,7 @@ void fence_cancel(struct fence *fence);
 
 /* Returns true if a fencing can succeed by SCSI-3 reservations alone, so that the fenced node runs on. */
 bool fence_uses_reservations(const struct fence *fence);
+/* Returns true if Pacemaker's present configuration has stonith-enabled=false. */
+bool fence_is_disabled(const struct fence *fence);
 
 #endif

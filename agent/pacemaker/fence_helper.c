@@ -29,7 +29,7 @@ struct helper {
 	uint64_t look_ms;      /* when to look; 0: nobody asked */
 	uint64_t serial;
 	bool failed; /* vxclustd cannot be told */
-	bool old_daemon;
+	enum fence_what last_word; /* the last one that vxclustd knows */
 	bool reservations;  /* a fencing can leave the node running, as last read */
 	uint64_t cib_stamp; /* ... from this saved configuration */
 };
@@ -39,7 +39,7 @@ static void helper_say(struct helper *helper, const struct fence_word *word)
 	char text[VX_FENCE_TEXT_MAX];
 	size_t length = fence_text_word(text, word);
 
-	if (helper->old_daemon && word->what >= FENCE_CONNECTED) {
+	if (word->what > helper->last_word) {
 		return;
 	}
 	if (length > 0 && send(STDIN_FILENO, text, length, MSG_NOSIGNAL) < 0) {
@@ -56,7 +56,8 @@ static void helper_read_methods(struct helper *helper)
 	if (fence_methods_load(&methods) == 0) {
 		helper->reservations = methods.count > 0;
 		helper_say(helper, &(const struct fence_word){ .what = FENCE_RESERVATIONS,
-							       .reservations = helper->reservations });
+							       .is_set = helper->reservations });
+		helper_say(helper, &(const struct fence_word){ .what = FENCE_DISABLED, .is_set = methods.is_disabled });
 	}
 	fence_methods_free(&methods);
 }
@@ -198,9 +199,12 @@ static int helper_wait_ms(const struct helper *helper)
 	return at > now ? (int)(at - now) : 0;
 }
 
-int fence_helper_serve(bool old_daemon)
+int fence_helper_serve(const char *version)
 {
-	struct helper helper = { .error = -ENOTCONN, .old_daemon = old_daemon };
+	struct helper helper = {
+		.error = -ENOTCONN,
+		.last_word = version == NULL ? FENCE_LOST : strcmp(version, "2") == 0 ? FENCE_UNCOVERED : FENCE_DISABLED,
+	};
 	int rc = fencer_open(&helper.fencer);
 
 	if (rc != 0) {

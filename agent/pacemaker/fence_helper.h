@@ -7,8 +7,8 @@
 
 /*
  * Until vxclustd closes its end of standard input, which it does also when it dies: exit code.
- * old_daemon: vxclustd is of release 0.1.0 (fence_text.h).
+ * version: the FENCE_TEXT_VERSION of vxclustd, or NULL (fence_text.h).
  */
-int fence_helper_serve(bool old_daemon);
+int fence_helper_serve(const char *version);
 
 #endif

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "agent/pacemaker/cib.h"
 #include "agent/pacemaker/cib_load.h"
 #include "agent/pacemaker/cib_tree.h"
 #include "base/errors.h"
@@ -263,7 +264,11 @@ int fence_methods_load(struct fence_methods *out_methods)
 
 	*out_methods = (struct fence_methods){ 0 };
 	if (rc == 0) {
+		struct cib cib;
+
+		cib_parse(xml, &cib);
 		rc = fence_methods_parse(xml, length, out_methods);
+		out_methods->is_disabled = cib.fencing_disabled;
 	}
 	free(xml);
 	return rc;

@@ -9,6 +9,7 @@
 #ifndef VX_AGENT_FENCE_METHODS_H
 #define VX_AGENT_FENCE_METHODS_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "agent/pacemaker/fence_keys.h"
@@ -32,6 +33,7 @@ struct fence_methods {
 	size_t count;
 	struct fence_keys *keys; /* of each reservation device in a method that cuts keys */
 	size_t keys_count;
+	bool is_disabled; /* Pacemaker does not fence at all. Only fence_methods_load() sets this. */
 };
 
 /* Returns true if one of the methods rests on SCSI-3 reservations. */

@@ -18,6 +18,7 @@ static const char *const fence_text_what[] = {
 	[FENCE_CONNECTED] = "connected",
 	[FENCE_RESERVATIONS] = "reservations",
 	[FENCE_UNCOVERED] = "uncovered",
+	[FENCE_DISABLED] = "disabled",
 };
 
 size_t fence_text_look(char *out, uint64_t serial, bool apart)
@@ -30,9 +31,9 @@ size_t fence_text_word(char *out, const struct fence_word *word)
 	struct fence_word failed = { .what = FENCE_LOOKED, .serial = word->serial, .error = -ENOBUFS };
 	int length = snprintf(out, VX_FENCE_TEXT_MAX, "%s", fence_text_what[word->what]);
 
-	if (word->what == FENCE_RESERVATIONS) {
+	if (word->what == FENCE_RESERVATIONS || word->what == FENCE_DISABLED) {
 		return (size_t)(length + snprintf(out + length, VX_FENCE_TEXT_MAX - (size_t)length, " %d",
-						  word->reservations));
+						  word->is_set));
 	}
 	if (word->what == FENCE_UNCOVERED) {
 		return (size_t)(length + snprintf(out + length, VX_FENCE_TEXT_MAX - (size_t)length, " %.*s %d %.*s",
@@ -101,12 +102,12 @@ int fence_text_read_look(char *text, uint64_t *out_serial, bool *out_apart)
 	return 0;
 }
 
-static int fence_text_read_reservations(char *text, struct fence_word *word)
+static int fence_text_read_flag(char *text, struct fence_word *word)
 {
 	uint64_t value = 0;
 	int rc = fence_text_number(fence_text_next(&text), 1, &value);
 
-	word->reservations = value != 0;
+	word->is_set = value != 0;
 	return text == NULL ? rc : -VX_E_PROTO;
 }
 
@@ -139,8 +140,8 @@ int fence_text_read_word(char *text, struct fence_word *out_word)
 		return -VX_E_PROTO;
 	}
 	out_word->what = (enum fence_what)kind;
-	if (kind == FENCE_RESERVATIONS) {
-		return fence_text_read_reservations(text, out_word);
+	if (kind == FENCE_RESERVATIONS || kind == FENCE_DISABLED) {
+		return fence_text_read_flag(text, out_word);
 	}
 	if (kind == FENCE_UNCOVERED) {
 		return fence_text_read_uncovered(text, out_word);

@@ -10,9 +10,11 @@
  *              connected
  *              reservations 0|1                  can a fencing succeed by SCSI-3 reservations alone?
  *              uncovered NODE ERROR REASON       a fencing that proves nothing (R26); ERROR 0: for certain
+ *              disabled 0|1                      is stonith-enabled false?
  *
- * After an upgrade of the package, a vxclustd of release 0.1.0 may start a newer helper. It takes the last three
- * for a fault, so the helper says them only if it was started with the operand FENCE_TEXT_VERSION.
+ * After an upgrade of the package, an older vxclustd may start a newer helper, and takes words that it does not know
+ * for a fault. So it passes its FENCE_TEXT_VERSION as an operand. Release 0.1.0 passes none, and knows the first three
+ * words. Version 2 lacks only the last one.
  */
 #ifndef VX_AGENT_FENCE_TEXT_H
 #define VX_AGENT_FENCE_TEXT_H
@@ -23,9 +25,9 @@
 
 #include "base/limits.h"
 
-#define FENCE_TEXT_VERSION "2"
+#define FENCE_TEXT_VERSION "3"
 
-enum fence_what { FENCE_LOOKED, FENCE_FENCED, FENCE_LOST, FENCE_CONNECTED, FENCE_RESERVATIONS, FENCE_UNCOVERED };
+enum fence_what { FENCE_LOOKED, FENCE_FENCED, FENCE_LOST, FENCE_CONNECTED, FENCE_RESERVATIONS, FENCE_UNCOVERED, FENCE_DISABLED };
 
 struct fence_word {
 	enum fence_what what;
@@ -33,7 +35,7 @@ struct fence_word {
 	int error;
 	const char *node[2 * VX_NODES_MAX]; /* in the text that was read, or the caller's */
 	size_t count;
-	bool reservations;
+	bool is_set; /* the operand of "reservations" and of "disabled" */
 	const char *reason; /* as node */
 };
 

@@ -321,7 +321,7 @@ static enum view_io node_io_allowed(const struct node *node)
 		return VIEW_IO_NONE;
 	}
 	/* With stonith-enabled=false, Pacemaker starts this node's services elsewhere at once. */
-	return strcmp(setting, "all") == 0 && node->fencing ? VIEW_IO_ALL : VIEW_IO_EXCLUSIVE;
+	return strcmp(setting, "all") == 0 && node->fencing && !fence_is_disabled(node->fence) ? VIEW_IO_ALL : VIEW_IO_EXCLUSIVE;
 }
 
 /* R22: what the joiner sees came with its ASK. */

@@ -144,6 +144,12 @@ bool fence_uses_reservations(const struct fence *fence)
 	return player_has(WITH_RESERVATIONS);
 }
 
+bool fence_is_disabled(const struct fence *fence)
+{
+	(void)fence;
+	return false;
+}
+
 /* ---- Pacemaker's tools ---- */
 
 int pacemaker_create(struct loop *loop, struct pacemaker **out_pacemaker)

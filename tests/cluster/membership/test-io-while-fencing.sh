@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=50 cpu=24
+# test: tier=ci lab=own seconds=75 cpu=32
 #
 # With io_while_fencing = all, stamped writes go on while a lost node is not fenced: beside a dead third node, and on both
 # sides of a split of two. No acknowledged write is lost, and the mirrors are equal afterwards.
+# Shared volumes freeze again once fencing is switched off.
 # Rules: R38, V206.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -64,3 +65,13 @@ inject_now "node b is switched off" lab crash b
 wait_writers b
 check "an administrator confirms that" on a pcs stonith confirm b --force
 data_is_whole a
+
+echo "# fencing is switched off while the nodes run"
+story_boot_all
+wait_for 150 "node b returns" all_members
+check "an administrator switches fencing off" on a pcs property set stonith-enabled=false
+wait_for 30 "the fencing helpers have looked at the configuration" passed_since $SECONDS 8
+inject_now "node b loses its network" lab cut b
+wait_for 60 "node a waits for the fencing of b" output_has "node b to be fenced" on a vxclustadm nodestate
+check "... and its shared volume is frozen" json_is 'all(.volumes[]; .frozen and (.goes_on | not))' \
+	< <(on a vxstatus --json)
