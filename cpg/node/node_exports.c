@@ -15,12 +15,22 @@ static bool exports_are_any(const Vx__Exports *exports)
 	return exports != NULL && exports->n_disk > 0;
 }
 
-static struct link_order own_order(const struct node *node)
+static struct link_order configured_order(const struct node *node)
 {
 	const char *setting = conf_get(node->conf, CONF_data_link);
 
 	return link_order_own(&node->links.known, node->info.self,
 			      strcmp(setting, "auto") == 0 ? LINK_ORDER_AUTO : setting[0] - '0');
+}
+
+/* R37: a reload that removes the link of data_link does so on all nodes, and must not withdraw all disks. */
+static struct link_order own_order(const struct node *node)
+{
+	const struct link_order order = configured_order(node);
+
+	return order.is_unknown && node->exports.had_link
+		       ? link_order_own(&node->links.known, node->info.self, LINK_ORDER_AUTO)
+		       : order;
 }
 
 /* ---- the other nodes ---- */
@@ -38,6 +48,7 @@ static void exports_announce(struct node *node, bool repeats)
 		return;
 	}
 	if (order.count > 0) {
+		all->had_link = true;
 		exports.address =
 			(char *)link_address(&node->links.known, node->info.self, order.number[0]);
 	}
@@ -57,6 +68,9 @@ static void exports_announce(struct node *node, bool repeats)
 		log_err("this node exports no disk: Corosync has no link for data_link = %s in "
 			"vxha.conf",
 			conf_get(node->conf, CONF_data_link));
+	} else if (all->had_link && configured_order(node).is_unknown) {
+		log_warning("Corosync no longer has a link for data_link = %s in vxha.conf, so the data take any link; "
+			    "after its next start this node will export no disk", conf_get(node->conf, CONF_data_link));
 	}
 	proto_free(all->announced);
 	all->announced = proto_clone(&exports);

@@ -137,6 +137,7 @@ struct node_exports {
 	uint64_t last_serial;
 	bool has_ring;	 /* Corosync has reported one since the join */
 	bool is_in_use;	 /* The clients have a list that is not empty. */
+	bool had_link; /* Corosync has had a link for data_link since vxclustd started. */
 	bool iod_has_links; /* vxiod is not of release 0.4.0 */
 };
 

@@ -15,6 +15,12 @@ listeners() {
 	on "$1" ss -Hltn 'sport = 10810' | awk '{ print $4 }'
 }
 
+# A node that is still busy with the last reload would read the new file too early. It votes on a transaction only after that.
+reload_after() {	# reload_after SED-SCRIPT
+	on a vxedit -g "$GROUP" set comment="reload-$SECONDS" "$VOLUME" && on_all sed -i "$1" /etc/corosync/corosync.conf &&
+		on a corosync-cfgtool -R
+}
+
 is_out() {
 	! is_member "$1"
 }
@@ -40,6 +46,13 @@ check "silent and wrong clients connect to b" on c bash -c 'for i in $(seq 50); 
 
 writers_start
 wait_for 30 "all nodes write" writers_acked
+check "the link of data_link is removed from Corosync" reload_after 's/ring1_addr/#&/'
+wait_for 20 "node a listens on the other link" output_has '^10.77.0.1:10810$' listeners a
+wait_for 20 "all nodes go on writing" writers_grow a b c
+check "the link is added again" reload_after 's/#ring1_addr/ring1_addr/'
+wait_for 20 "node a listens there again" output_has '^10.77.2.1:10810$' listeners a
+wait_for 20 "all nodes go on writing" writers_grow a b c
+check "no mirror was detached" not daemon_logged a vxconfigd 'is detached'
 wait_for 30 "b has had some heartbeats" passed_since $SECONDS 3
 lab autoboot off
 inject "b loses power" lab crash b
