@@ -33,6 +33,8 @@
 	  "otherwise overwrite it first (vxbackup -f restore)") \
 	X(IMAGE_OTHERS_STAY, 2117, WARNING, INVAL, "Directory %s: keeps the backups of an earlier disk group or volume; " \
 	  "remove them when you no longer need them: vxbackup -f prune %s") \
+	X(IMAGE_NO_ROOM, 2118, ERROR, NOSPACE, "Volume %s: is not compared: its changes since the backup need %llu MiB of free " \
+	  "space in %s; set TMPDIR to a larger directory, or make a backup first") \
 	X(IMAGE_MIRRORS_FEWER, 2114, WARNING, INVAL, "Volume %s: gets only %lld of its %lld mirrors, for lack of disks or " \
 	  "space; add a disk, and then: vxassist -g %s mirror %s nmirror=%lld layout=log")
 /* clang-format on */

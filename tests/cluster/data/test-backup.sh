@@ -121,6 +121,8 @@ check "... of little more than the three grains that changed" json_is '.volumes[
 check "only the volume without maps keeps a snapshot" snapshots_are 1
 check "... so the other one takes discards" on a blkdiscard -f -o 4m -l 1m /dev/vx/dsk/data/one
 check "the backup still equals the volumes, apart from what has changed" on b vxbackup -o compare verify "$BACKUPS"
+check "a comparison does not fill its temporary directory" fails_with V-80-1-2118 b sh -ec \
+	"mkdir /run/small; mount -t tmpfs -o size=64k none /run/small; TMPDIR=/run/small vxbackup -o compare verify $BACKUPS"
 check "the first backup is restored" restores 1
 check "... with its mirrors" has_mirrors copy 2
 check "... and the second" restores 2

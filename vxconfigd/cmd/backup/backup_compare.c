@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <json-c/json_object.h>
@@ -23,13 +24,29 @@ static int differ(struct backup_run *run, const char *image, const char *snapsho
 }
 
 /* The directory of the backups may be read-only, so the changes go to a temporary one. */
+static const char *temporary_directory(void)
+{
+	return secure_getenv("TMPDIR") ?: "/var/tmp";
+}
+
+/* That directory often shares a file system with the cluster's state, so a quarter of its free space stays free. */
+static int changes_check_room(struct backup_run *run, const char *volume, const struct diff_ranges *changes)
+{
+	const uint64_t mib = 1 << 20, needed = changes->bytes + changes->bytes / 3;
+	struct statvfs status;
+
+	if (statvfs(temporary_directory(), &status) != 0 || needed <= (uint64_t)status.f_bavail * status.f_frsize) {
+		return 0;
+	}
+	return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NO_ROOM, volume, (unsigned long long)((needed + mib - 1) / mib), temporary_directory());
+}
+
 static bool changes_compare(struct image_work *work, const struct diff_ranges *changes)
 {
 	const char *image = work->path;
 	char directory[PATH_MAX], path[PATH_MAX + VX_NAME_MAX];
 
-	snprintf(directory, sizeof(directory), "%s/vxbackup.XXXXXX",
-		 secure_getenv("TMPDIR") ?: "/var/tmp");
+	snprintf(directory, sizeof(directory), "%s/vxbackup.XXXXXX", temporary_directory());
 	if (mkdtemp(directory) == NULL) {
 		snprintf(work->reason, sizeof(work->reason), "TMPDIR: %s", strerror(errno));
 		return false;
@@ -67,8 +84,11 @@ static int checkpoint_compare(struct backup_run *run, const struct json_object *
 			repository_image(&run->repository, backup, fact_text(volume, "name")));
 
 		image_catch_signals();
-		if (!base_changes(run, backup, volume, work.volume, &changes, work.reason) ||
-		    !changes_compare(&work, &changes)) {
+
+		const bool has_changes = base_changes(run, backup, volume, work.volume, &changes, work.reason);
+
+		exit_code = has_changes ? changes_check_room(run, fact_text(volume, "name"), &changes) : 0;
+		if (!has_changes || (exit_code == 0 && !changes_compare(&work, &changes))) {
 			exit_code = differ(run, work.path, work.volume, work.reason);
 		}
 		exit_code = backup_snapshot_remove(run, work.volume) ?: exit_code;
