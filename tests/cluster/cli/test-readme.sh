@@ -40,7 +40,7 @@ first_screen_works() {
 
 for page in $(cd "$PAGE_TREE" && ls docs/*.md crm-examples/README.md); do
 	case ${page##*/} in
-	architecture.md | CONTRIBUTING.md | CHANGELOG.md | glossary.md | performance.md) ;; # not for administrators
+	CONTRIBUTING.md | CHANGELOG.md | glossary.md | performance.md) ;; # not for administrators
 	*) check "$page: each code block is typed by a test, or marked" is_covered "$page" ;;
 	esac
 done
