@@ -25,7 +25,7 @@ traps_agree() {
 }
 
 traps_are_documented() {
-	! sed -n 's/ NOTIFICATION-TYPE$//p' "$mib" | grep -vxF "$(grep -o 'vxha[A-Za-z]*' "$tree/docs/snmp.md")"
+	! sed -n 's/ NOTIFICATION-TYPE$//p' "$mib" | grep -vxF "$(grep -o 'vxha[A-Za-z]*' "$tree/docs/monitoring.md")"
 }
 
 options_agree() {
@@ -51,7 +51,7 @@ else
 	skip "smilint accepts the MIB" "needs the packages smitools, erlang-snmp and libsnmp-base"
 fi
 check "the MIB and vxsnmpd give each event the same trap" traps_agree
-check "docs/snmp.md names each trap" traps_are_documented
+check "docs/monitoring.md names each trap" traps_are_documented
 if [ -x "$vxsnmpd" ]; then
 	check "--help and the manual page have the same options" options_agree
 	check "vxsnmpd refuses wrong command lines" mistakes_are_refused

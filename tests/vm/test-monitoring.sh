@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The services of docs/monitoring.md and docs/snmp.md under systemd, with Debian's node_exporter and snmpd as their
+# The services of docs/monitoring.md under systemd, with Debian's node_exporter and snmpd as their
 # packages set them up. vxstatus and vxdmpadm notice a failed path of real multipath.
 #
 #	n1 == san1, san2 == d1 d2: the private group local
