@@ -18,7 +18,7 @@ SIZE_MIB = sized(1024, 192)
 CLIENTS = 4
 SCALE = sized(10, 1)
 RAMP_S = sized(1, 0)
-PGBENCH_S = sized(60, 1)
+PGBENCH_FACTOR = 60  # A run of pgbench lasts so many times SECONDS_EACH.
 DISKS = 6
 DEVICES = {"volume": f"/dev/vx/blk/{GROUP}/v", "bare": "/dev/vxdisk/d3",
            "volume-cache": f"/dev/vx/blk/{GROUP}/cached", "bare-cache": "/dev/vxdisk/d6"}
@@ -42,8 +42,8 @@ def make_database(part: Part, name: str) -> None:
                 f"pgbench -q -i -s {SCALE} postgres; psql -c checkpoint postgres")
 
 
-def pgbench(part: Part, name: str) -> float:
-    output = as_postgres(part, name, f"pgbench -n -c {CLIENTS} -T {PGBENCH_S} postgres")
+def pgbench(part: Part, name: str, seconds: int) -> float:
+    output = as_postgres(part, name, f"pgbench -n -c {CLIENTS} -T {seconds} postgres")
     found = re.search(r"^tps = ([0-9.]+)", output, re.MULTILINE)
     if found is None:
         raise GroundError(f"pgbench: {output[-300:]}")
@@ -84,7 +84,7 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
             make_database(part, name)
         set_latency(part, LATENCY_MS)
         for name in turns(PLAIN) + turns(CACHED):
-            part.note(f"{name} pgbench", pgbench(part, name))
+            part.note(f"{name} pgbench", pgbench(part, name, sized(round(PGBENCH_FACTOR * seconds), 1)))
 
     part, goal = Part("application", tree), Goal(">=", 0.9)
     part.measure(steps)
