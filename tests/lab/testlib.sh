@@ -177,6 +177,12 @@ skip_part() {
 	echo "skip - $*"
 }
 
+# vxiod_has_io_uring NODE
+vxiod_has_io_uring() {
+	# shellcheck disable=SC2016 # the node expands it
+	lab run "$1" sh -c 'ls -l "/proc/$(cat /run/vxha/vxiod.pid)/fd"' | grep -F '[io_uring]' >/dev/null
+}
+
 skip() {
 	skip_part "$@"
 	exit 77

@@ -106,6 +106,7 @@ wait_for 20 "all are removed" ctl unload
 wait_for 300 "no device is left" devices 0
 
 echo "# registered buffers: the second volume gets the addresses of the first, with new pages"
+vxiod_has_io_uring a || { skip_part "registered buffers" "they need io_uring"; exit; }
 VOLUMES=1
 for _ in first second; do
 	check "a volume is loaded" ctl load --disk /dev/vxdisk/d1 --disk /dev/vxdisk/d2 --len 409600 --no-log --state clean

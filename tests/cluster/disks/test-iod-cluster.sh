@@ -74,18 +74,22 @@ wait_for 100 "b joins again" all_members
 wait_for 30 "... and has the volume" device_there
 
 echo "# vxiod dies while a write waits in the path (V29)"
-check "the path hangs at the next write" lab kill b slowdisk USR1
-# The kill must precede the probe of a late disk, whose read would keep the process from ending (R16).
-# shellcheck disable=SC2016 # the node expands it
-check "a write waits there, and vxiod is killed" on b timeout 60 bash -c 'path=$(pgrep -x slowdisk) vxiod=$(pgrep -x vxiod)
-	(yes old | dd of="$0" bs=4k count=1 iflag=fullblock oflag=direct conv=notrunc,fsync) >/dev/null 2>&1 &
-	until read -r _ _ state _ <"/proc/$path/stat" && [ "$state" = T ]; do :; done
-	kill -KILL $vxiod' "$DEVICE"
-wait_for 10 "the I/O of a stops" output_has "step 1 " on a tail -n 2 /var/log/vxha/vxiod.log
-check "a write on a ends well" put a new
-check "... but not before b was fenced" daemon_logged a vxclustd "node=b left: lost"
-wait_for 30 "the mirrors are in sync" volume_synced
-check "... and equal" plexes_equal
+if vxiod_has_io_uring b; then
+	check "the path hangs at the next write" lab kill b slowdisk USR1
+	# The kill must precede the probe of a late disk, whose read would keep the process from ending (R16).
+	# shellcheck disable=SC2016 # the node expands it
+	check "a write waits there, and vxiod is killed" on b timeout 60 bash -c 'path=$(pgrep -x slowdisk) vxiod=$(pgrep -x vxiod)
+		(yes old | dd of="$0" bs=4k count=1 iflag=fullblock oflag=direct conv=notrunc,fsync) >/dev/null 2>&1 &
+		until read -r _ _ state _ <"/proc/$path/stat" && [ "$state" = T ]; do :; done
+		kill -KILL $vxiod' "$DEVICE"
+	wait_for 10 "the I/O of a stops" output_has "step 1 " on a tail -n 2 /var/log/vxha/vxiod.log
+	check "a write on a ends well" put a new
+	check "... but not before b was fenced" daemon_logged a vxclustd "node=b left: lost"
+	wait_for 30 "the mirrors are in sync" volume_synced
+	check "... and equal" plexes_equal
+else
+	skip_part "a write outlives vxiod" "without io_uring a thread waits with it, which is the next case"
+fi
 
 echo "# vxiod dies while one of its threads waits in the path, and keeps its sockets (R16)"
 wait_for 100 "b joins again" all_members
