@@ -18,8 +18,10 @@ finds() {	# finds REGEX: the status and the text of the finding
 
 lab_start 1 --disks 1 --size 16
 check "vxiod starts with auto" start_with auto
-check "the check says why it has chosen loop devices" finds 'ok.*made by loop, because /dev/ublk-control does not exist'
-wait_for 10 "so does the log" on a grep -r 'made by loop, because /dev/ublk-control' /var/log/vxha
+reason='/dev/ublk-control does not exist'
+vxiod_has_io_uring a || reason='ublk needs io_uring'
+check "the check says why it has chosen loop devices" finds "ok.*made by loop, because $reason"
+wait_for 10 "so does the log" on a grep -r "made by loop, because $reason" /var/log/vxha
 check "vxiod starts with loop" start_with loop
 check "that choice needs no reason" finds 'ok.*made by loop\.'
 check "vxiod starts with ublk" start_with ublk
