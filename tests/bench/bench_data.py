@@ -67,7 +67,7 @@ def start_peers(processes, disks, folder):
     blocks = []
     for number, disk in enumerate(disks):
         blocks += ["--blockdev", f"driver=host_device,node-name=d{number},filename={disk},cache.direct=on,"
-                                 "aio=io_uring,locking=off"]
+                                 f"{ground.qemu_aio()},locking=off"]
     blocks += ["--blockdev", "driver=quorum,node-name=mirror,vote-threshold=1,read-pattern=fifo,"
                              "children.0=d0,children.1=d1"]
     socket, file = os.path.join(folder, "peer.sock"), os.path.join(folder, "peer.fuse")

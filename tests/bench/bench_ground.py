@@ -5,6 +5,7 @@ Whatever is started here ends with the first process of the PID namespace, even 
 processes, mounts and loop devices (which clear themselves when their last opener is gone).
 """
 import contextlib
+import ctypes
 import errno
 import fcntl
 import os
@@ -18,6 +19,16 @@ LOOP_CTL_REMOVE, LOOP_CTL_GET_FREE, LOOP_CONFIGURE = 0x4C81, 0x4C82, 0x4C0A
 LO_FLAGS_AUTOCLEAR, LO_FLAGS_DIRECT_IO = 4, 16
 LOOP_MAJOR = 7
 LOOP_TRIES = 200
+IO_URING_SETUP, IO_URING_PARAMS_BYTES = 425, 120
+
+
+def qemu_aio() -> str:
+    """QEMU's option for io_uring, or for Linux AIO where the kernel refuses that."""
+    ring = ctypes.CDLL(None).syscall(IO_URING_SETUP, 1, ctypes.create_string_buffer(IO_URING_PARAMS_BYTES))
+    if ring < 0:
+        return "aio=native"
+    os.close(ring)
+    return "aio=io_uring"
 
 
 class GroundError(Exception):

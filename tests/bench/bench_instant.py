@@ -7,7 +7,7 @@ target, on two more such disks. fio reaches both through NBD, and they take turn
 import json
 import time
 
-from bench_ground import GroundError
+from bench_ground import GroundError, qemu_aio
 from bench_lab import GROUP, say, stop_writers, wait_writers
 from bench_part import Part, Result
 from bench_size import gib_text, sized
@@ -94,7 +94,7 @@ def ours_first(part: Part, nodes: str, depth: int = DEPTH, count: int = 1, is_ra
 
 def peer_first(part: Part, clients: int, depth: int = DEPTH, is_random: bool = False) -> float:
     """QEMU cannot share its filter between nodes, so all its clients run on one."""
-    direct = "cache.direct=on,aio=io_uring,locking=off"
+    direct = f"cache.direct=on,{qemu_aio()},locking=off"
     part.sh(f"qemu-img create -q -f qcow2 {PEER_TARGET} {ORIGIN_MIB}M; qemu-storage-daemon --daemonize --pidfile /run/peer.pid "
             f"--blockdev driver=host_device,node-name=origin,filename={PEER_ORIGIN},{direct} "
             f"--blockdev driver=host_device,node-name=disk,filename={PEER_TARGET},{direct} "

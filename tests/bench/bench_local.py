@@ -2,6 +2,7 @@
 """What mirrors on the local disks of a and b cost node a, beside QEMU's quorum with one NBD child, and beside shared disks."""
 import json
 
+from bench_ground import qemu_aio
 from bench_lab import GROUP, say
 from bench_part import Part, Result, fio_command
 from bench_size import sized
@@ -25,7 +26,7 @@ def make_volumes(part: Part) -> None:
 
 
 def start_peer(part: Part) -> None:
-    disk = "--blockdev driver=host_device,node-name=disk,cache.direct=on,aio=io_uring,filename=/dev/vxdisk"
+    disk = f"--blockdev driver=host_device,node-name=disk,cache.direct=on,{qemu_aio()},filename=/dev/vxdisk"
     daemon = "qemu-storage-daemon --daemonize"
     part.sh(f"{daemon} {disk}/b2 --nbd-server addr.type=inet,addr.host=10.77.2.2,addr.port=10809 "
             "--export type=nbd,id=nbd,node-name=disk,writable=on", "b")

@@ -67,6 +67,7 @@ check "an administrator confirms that" on a pcs stonith confirm b --force
 data_is_whole a
 
 echo "# fencing is switched off while the nodes run"
+check "the cable is repaired" lab heal b
 story_boot_all
 wait_for 150 "node b returns" all_members
 check "an administrator switches fencing off" on a pcs property set stonith-enabled=false
