@@ -57,6 +57,11 @@ static Vx__Ipc *member_state(void)
 	return NULL;
 }
 
+static void reasons_add_hang(struct wait *wait, const Vx__OpenBy *open)
+{
+	text_append(wait->reasons, REASONS_SIZE, "\n\t%s/%s: I/O has timed out, and may still reach the disk", open->group, open->volume);
+}
+
 /* The reasons get a line for each such volume. A vxiod that does not answer holds no stop up. */
 static enum leave_hang hang_ask(struct wait *wait)
 {
@@ -72,9 +77,7 @@ static enum leave_hang hang_ask(struct wait *wait)
 
 	for (size_t i = 0; i < report->n_open; i++) {
 		if (leave_open_is_hang(report, report->open[i])) {
-			text_append(wait->reasons, REASONS_SIZE,
-				    "\n\t%s/%s: I/O has timed out, and may still reach the disk",
-				    report->open[i]->group, report->open[i]->volume);
+			reasons_add_hang(wait, report->open[i]);
 		}
 	}
 	wait->has_unlogged_mirrors |= leave_has_unlogged_mirrors(report);
@@ -268,6 +271,23 @@ int adm_leave_await_permit(const struct adm_options *options, uint64_t end_ms)
 	return result;
 }
 
+/* A private group cannot be deported while its I/O may still land, so Pacemaker's stop of it would fail. */
+static bool private_io_hangs(struct wait *wait)
+{
+	Vx__Ipc *answer = NULL;
+
+	if (adm_volumes_ask(&answer) != 0) {
+		return false;
+	}
+	for (size_t i = 0; i < answer->iod_report->n_open; i++) {
+		if (strcmp(answer->iod_report->open[i]->how, "overdue") == 0) {
+			reasons_add_hang(wait, answer->iod_report->open[i]);
+		}
+	}
+	proto_free(answer);
+	return wait->reasons[0] != '\0';
+}
+
 /* Prints what a stop would wait for, and returns the reason in short; or else NULL. */
 static const char *obstacle_find(struct wait *wait)
 {
@@ -281,7 +301,7 @@ static const char *obstacle_find(struct wait *wait)
 	const bool exports = answer->adm_state->exports;
 
 	proto_free(answer);
-	if (hang_ask(wait) != LEAVE_HANG_NONE) {
+	if (hang_ask(wait) != LEAVE_HANG_NONE || private_io_hangs(wait)) {
 		wait_show(wait, AWAITS_DISK);
 		return "a disk has not answered its I/O";
 	}

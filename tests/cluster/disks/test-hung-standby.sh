@@ -110,3 +110,14 @@ barrier
 check "both plexes are equal on the disks" plexes_equal
 check "no start or stop has failed" not output_has '_(start|stop)_0| (start|stop) on ' failed_operations a
 check_is "no node was fenced" "$fences" "$(fenced_sum)"
+
+echo "# a private group, which cannot be deported while a write hangs"
+check "Pacemaker lets the group go" on a pcs resource disable "vxdg-$GROUP-clone" --wait=60
+check "c imports it as a private group" on c sh -ec "vxdg deport $GROUP; vxdg import $GROUP; vxvol -g $GROUP startall || true"
+wait_for 30 "... and has the device" device_there c
+check "c may stop" on c vxclustadm maystop
+inject "the path hangs at the next write" lab kill c hangdisk USR1
+check "a write ends all the same" on c dd if=/dev/zero of="/dev/vx/rdsk/$GROUP/$VOLUME" bs=4k count=1 conv=notrunc,nocreat
+check "maystop says no, and names the volume" fails_with "$GROUP/$VOLUME" c vxclustadm maystop
+check "the path answers again" lab cont c hangdisk
+wait_for 30 "c may stop again" on c vxclustadm maystop
