@@ -59,7 +59,9 @@ static Vx__Ipc *member_state(void)
 
 static void reasons_add_hang(struct wait *wait, const Vx__OpenBy *open)
 {
-	text_append(wait->reasons, REASONS_SIZE, "\n\t%s/%s: I/O has timed out, and may still reach the disk", open->group, open->volume);
+	text_append(wait->reasons, REASONS_SIZE,
+		    "\n\t%s/%s: I/O has timed out, and may still reach the disk", open->group,
+		    open->volume);
 }
 
 /* The reasons get a line for each such volume. A vxiod that does not answer holds no stop up. */
@@ -271,7 +273,8 @@ int adm_leave_await_permit(const struct adm_options *options, uint64_t end_ms)
 	return result;
 }
 
-/* A private group cannot be deported while its I/O may still land, so Pacemaker's stop of it would fail. */
+/* A private group cannot be deported while its I/O may still land, so Pacemaker's stop of it would
+ * fail. */
 static bool private_io_hangs(struct wait *wait)
 {
 	Vx__Ipc *answer = NULL;

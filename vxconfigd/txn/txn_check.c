@@ -19,6 +19,7 @@
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
+#include "vxconfigd/group/side.h"
 #include "vxconfigd/txn/txn_run.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/txn/txn_group_move.h"
@@ -163,6 +164,10 @@ static void txn_check_on_probe(void *ctx, int error, const char *diskid, const c
 		txn_check_no(check, -VX_E_NODISK,
 			     "does not see disk %s (%s): %s; if only one node has it, run vxdisk export there", dm->name,
 			     diskid, reason);
+	} else if (error != 0 && dm != NULL && dm->host[0] != '\0' && side_excludes(group->configd, group->configd->cluster.self)) {
+		txn_check_no(check, -VX_E_NODISK,
+			     "does not see disk %s, because no data link leads to node %s; repair the link, or put node %s into standby",
+			     dm->name, dm->host, group->configd->cluster.node);
 	} else if (error != 0) {
 		txn_check_no(check, -VX_E_NODISK, "does not see disk %s (%s): %s",
 			     txn_check_disk_name(check, diskid != NULL ? diskid : ""),

@@ -105,6 +105,9 @@ check "... and says so" output_has "^siteid: east" on a vxdctl list
 wait_for 30 "it reads nothing from the west (V155)" reads_stay_off a d3
 check "... but from the east" not reads_stay_off a d1
 check "the west is detached by command" on b vxdg -g data detachsite west
+wait_for 20 "the status leads from each volume to its site" output_has "are back: vxdg -g data reattachsite west" \
+	on a sh -c '! vxstatus -q'
+# Remedy: remedy_recover: When all nodes and disks of site
 check "... and attached again" on b vxdg -g data -o overridessb reattachsite west
 wait_for 60 "... and is complete" site_is west "active starts"
 check "a volume is made at one site" on a vxassist -g data make one 20m site:west allsites=off siteconsistent=off

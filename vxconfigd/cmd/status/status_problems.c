@@ -548,13 +548,30 @@ static void judge_writes(struct judge *judge, const struct json_object *volume)
 	}
 }
 
+/* Returns a site of the volume's group that a command has detached, or NULL. */
+static const char *offline_site(const struct judge *judge, const struct json_object *volume)
+{
+	FACT_FOR_EACH (site, judge->model, "sites") {
+		if (fact_is(site, "state", "offline") &&
+		    fact_is(site, "group", fact_text(volume, "group"))) {
+			return fact_text(site, "name");
+		}
+	}
+	return NULL;
+}
+
 static void remedy_recover(struct judge *judge, const struct json_object *volume)
 {
 	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
 	const char *disk = volume_lost_disk(judge, volume);
 	const char *cut_node = disk != NULL ? disk_cut_node(judge, volume, disk) : NULL;
+	const char *site = offline_site(judge, volume);
 
-	if (cut_node != NULL) {
+	if (site != NULL && (disk == NULL || fact_text(volume, "absent_host")[0] != '\0')) {
+		remedy(judge,
+		       "When all nodes and disks of site %s are back: vxdg -g %s reattachsite %s",
+		       site, group, site);
+	} else if (cut_node != NULL) {
 		remedy(judge, "Repair the data link to node %s, then: vxrecover -g %s %s", cut_node,
 		       group, name);
 	} else if (fact_text(volume, "absent_host")[0] != '\0') {
@@ -830,8 +847,17 @@ static void judge_site(struct judge *judge, const struct json_object *site)
 static void judge_cache(struct judge *judge, const struct json_object *cache)
 {
 	const char *name = fact_text(cache, "name"), *group = fact_text(cache, "group");
+	const bool grows_later =
+		fact_flag(fact_get(judge->model, "cluster"), "frozen") &&
+		fact_flag(cache, "autogrow") &&
+		fact_number(cache, "limit_bytes") > fact_number(cache, "size_bytes");
 
-	if (fact_is(cache, "state", "full")) {
+	if (fact_is(cache, "state", "full") && grows_later) {
+		problem(judge, WARNING, "cache.full", cache,
+			"Cache %s/%s is %s%% full, and can grow only after the reconfiguration. "
+			"Writes that need room there wait until then.",
+			group, name, fact_text(cache, "percent"));
+	} else if (fact_is(cache, "state", "full")) {
 		problem(judge, WARNING, "cache.full", cache,
 			"Cache %s/%s is %s%% full and does not grow, so its oldest snapshot will "
 			"become invalid.",
