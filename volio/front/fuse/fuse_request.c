@@ -207,6 +207,9 @@ static void fuse_ask_answered(struct mail *mail)
 		if (ask->file != NULL) {
 			fuse_files_add(&slot->server->files, ask->file);
 		}
+		if ((ask->handle & FUSE_HANDLE_OF_LOOP) != 0) {
+			slot->server->loop_opener = ask->pid;
+		}
 		slot->reply.open = (struct fuse_open_out){
 			.fh = ask->handle,
 			/* NOFLUSH: a close asks nothing; it could not be killed while it waits */
@@ -379,6 +382,7 @@ static void fuse_write(struct fuse_slot *slot, const struct fuse_in_header *in)
 	}
 	/* O_SYNC contains it, RWF_DSYNC becomes it: for direct I/O the kernel flushes nothing itself */
 	slot->request->of_block_device = (args.fh & FUSE_HANDLE_OF_LOOP) != 0;
+	slot->server->loop_opener = slot->request->of_block_device ? 0 : slot->server->loop_opener;
 	slot->request->durable = (args.flags & O_DSYNC) != 0;
 	fuse_submit(slot, IO_WRITE, args.offset,
 		    args.size < length - args.offset ? args.size : length - args.offset,
@@ -493,6 +497,7 @@ static void fuse_fallocate(struct fuse_slot *slot, const struct fuse_in_header *
 		return;
 	}
 	slot->request->of_block_device = (args.fh & FUSE_HANDLE_OF_LOOP) != 0;
+	slot->server->loop_opener = slot->request->of_block_device ? 0 : slot->server->loop_opener;
 	slot->range_handle = args.fh;
 	slot->range_is_resize = false;
 	slot->overwrite_end = slot->checked = 0;
@@ -502,6 +507,22 @@ static void fuse_fallocate(struct fuse_slot *slot, const struct fuse_in_header *
 }
 
 /* ---- dispatch ---- */
+
+/*
+ * Newer kernels flush a file when a loop device is attached to it. That device has written nothing yet, and a flush that waited for
+ * a disk or a link (V55, V200) would hold up all block devices of the node, and its leave.
+ */
+static void fuse_fsync(struct fuse_slot *slot, const struct fuse_in_header *in)
+{
+	struct fuse_fsync_in args;
+
+	if (in->pid != 0 && in->pid == slot->server->loop_opener && fuse_arguments(slot, in, &args, sizeof(args)) &&
+	    (args.fh & FUSE_HANDLE_OF_LOOP) != 0) {
+		fuse_reply(slot, 0, NULL, 0);
+	} else {
+		fuse_submit(slot, IO_FLUSH, 0, 0, fuse_flush_done);
+	}
+}
 
 void fuse_dispatch(struct fuse_slot *slot, const struct fuse_in_header *in)
 {
@@ -513,7 +534,7 @@ void fuse_dispatch(struct fuse_slot *slot, const struct fuse_in_header *in)
 		fuse_write(slot, in);
 		break;
 	case FUSE_FSYNC:
-		fuse_submit(slot, IO_FLUSH, 0, 0, fuse_flush_done);
+		fuse_fsync(slot, in);
 		break;
 	case FUSE_FALLOCATE:
 		fuse_fallocate(slot, in);

@@ -70,6 +70,7 @@ struct fuse_server {
 	atomic_bool dead;
 	bool stopping;
 	struct fuse_files files;
+	uint32_t loop_opener; /* the process that has opened the file for a loop device; 0 once that has changed data */
 	_Atomic uint32_t uid, gid, mode; /* V67 */
 	uint64_t since_s; /* when the device appeared: its times */
 	struct lane_call *stop;
