@@ -349,7 +349,7 @@ static struct result command_run(struct host *host, const struct command *comman
 	const bool removes = (interrupted.purpose & (RETURNS | RETAKES)) == RETURNS ||
 			     (interrupted.purpose & (RESTORES | RETAKES)) == RESTORES;
 	const bool came_late = removes && interrupted.snapshot == command->snapshot &&
-			       strstr(result.output, "not found") != NULL;
+			       (strstr(result.output, "not found") != NULL || !result.is_certain);
 
 	if (command->volume != NULL && before.copies[index_of(command->volume)].mirrors > 0 &&
 	    !came_late) {

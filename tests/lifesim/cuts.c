@@ -122,7 +122,9 @@ static void trial_find_volumes(void)
 							    local_disks_of(&world.host[k]));
 		}
 		if (is_usable) {
-			trial.is_mirrored[trial.count] = is_mirrored;
+			/* A host that is cut off keeps an exclusive volume while its write waits.
+			 */
+			trial.is_mirrored[trial.count] = is_mirrored && !volume->vol->exclusive;
 			trial.volume[trial.count++] = volume;
 		}
 	}
