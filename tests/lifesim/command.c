@@ -348,8 +348,13 @@ static struct result command_run(struct host *host, const struct command *comman
 	 * found it. */
 	const bool removes = (interrupted.purpose & (RETURNS | RETAKES)) == RETURNS ||
 			     (interrupted.purpose & (RESTORES | RETAKES)) == RESTORES;
-	const bool came_late = removes && interrupted.snapshot == command->snapshot &&
-			       (strstr(result.output, "not found") != NULL || !result.is_certain);
+	const bool was_missing = strstr(result.output, "not found") != NULL;
+	/* So may a backup that was cut off, which removes its own snapshot. */
+	const bool came_late = (removes && interrupted.snapshot == command->snapshot &&
+				(was_missing || !result.is_certain)) ||
+			       (was_missing && interrupted.text != NULL &&
+				strstr(interrupted.text, "vxbackup") != NULL &&
+				strstr(command->text, " vxb-") != NULL);
 
 	if (command->volume != NULL && before.copies[index_of(command->volume)].mirrors > 0 &&
 	    !came_late) {
