@@ -33,7 +33,8 @@ struct fence_methods {
 	size_t count;
 	struct fence_keys *keys; /* of each reservation device in a method that cuts keys */
 	size_t keys_count;
-	bool is_disabled; /* Pacemaker does not fence at all. Only fence_methods_load() sets this. */
+	bool is_disabled; /* Pacemaker does not fence at all. Only fence_methods_load() sets this.
+			   */
 };
 
 /* Returns true if one of the methods rests on SCSI-3 reservations. */

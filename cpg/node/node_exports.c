@@ -23,7 +23,8 @@ static struct link_order configured_order(const struct node *node)
 			      strcmp(setting, "auto") == 0 ? LINK_ORDER_AUTO : setting[0] - '0');
 }
 
-/* R37: a reload that removes the link of data_link does so on all nodes, and must not withdraw all disks. */
+/* R37: a reload that removes the link of data_link does so on all nodes, and must not withdraw all
+ * disks. */
 static struct link_order own_order(const struct node *node)
 {
 	const struct link_order order = configured_order(node);
@@ -69,8 +70,10 @@ static void exports_announce(struct node *node, bool repeats)
 			"vxha.conf",
 			conf_get(node->conf, CONF_data_link));
 	} else if (all->had_link && configured_order(node).is_unknown) {
-		log_warning("Corosync no longer has a link for data_link = %s in vxha.conf, so the data take any link; "
-			    "after its next start this node will export no disk", conf_get(node->conf, CONF_data_link));
+		log_warning("Corosync no longer has a link for data_link = %s in vxha.conf, so the "
+			    "data take any link; "
+			    "after its next start this node will export no disk",
+			    conf_get(node->conf, CONF_data_link));
 	}
 	proto_free(all->announced);
 	all->announced = proto_clone(&exports);

@@ -43,7 +43,7 @@ struct entry {
 	struct thread_ring *ring;
 	struct ring_call call;
 	struct mail mail;
-	uint64_t due_ns; /* of a timer */
+	uint64_t due_ns;     /* of a timer */
 	uint64_t expires_ms; /* as in the ring_op */
 	int result;
 };

@@ -237,7 +237,7 @@ START_TEST(local_disks_get_smaller_grains_where_there_is_room)
 	ck_assert_uint_eq(sample_vol(s, "chosen")->grain_len, 1024);
 	ck_assert_uint_eq(sample_vol(s, "large")->grain_len, 512);
 
-	sample_do(s, "vxedit -g data -rf rm san small chosen large");
+	sample_do(s, "vxassist -g data remove volume san small chosen large");
 	for (size_t i = 0; i < s->config->n_dm; i++) {
 		s->config->dm[i]->pub_len = tib + tib / 4096; /* 256 MiB are left for a log. */
 	}

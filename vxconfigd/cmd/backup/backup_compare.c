@@ -29,16 +29,20 @@ static const char *temporary_directory(void)
 	return secure_getenv("TMPDIR") ?: "/var/tmp";
 }
 
-/* That directory often shares a file system with the cluster's state, so a quarter of its free space stays free. */
-static int changes_check_room(struct backup_run *run, const char *volume, const struct diff_ranges *changes)
+/* That directory often shares a file system with the cluster's state, so a quarter of its free
+ * space stays free. */
+static int changes_check_room(struct backup_run *run, const char *volume,
+			      const struct diff_ranges *changes)
 {
 	const uint64_t mib = 1 << 20, needed = changes->bytes + changes->bytes / 3;
 	struct statvfs status;
 
-	if (statvfs(temporary_directory(), &status) != 0 || needed <= (uint64_t)status.f_bavail * status.f_frsize) {
+	if (statvfs(temporary_directory(), &status) != 0 ||
+	    needed <= (uint64_t)status.f_bavail * status.f_frsize) {
 		return 0;
 	}
-	return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NO_ROOM, volume, (unsigned long long)((needed + mib - 1) / mib), temporary_directory());
+	return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NO_ROOM, volume,
+			(unsigned long long)((needed + mib - 1) / mib), temporary_directory());
 }
 
 static bool changes_compare(struct image_work *work, const struct diff_ranges *changes)
@@ -85,9 +89,12 @@ static int checkpoint_compare(struct backup_run *run, const struct json_object *
 
 		image_catch_signals();
 
-		const bool has_changes = base_changes(run, backup, volume, work.volume, &changes, work.reason);
+		const bool has_changes =
+			base_changes(run, backup, volume, work.volume, &changes, work.reason);
 
-		exit_code = has_changes ? changes_check_room(run, fact_text(volume, "name"), &changes) : 0;
+		exit_code = has_changes
+				    ? changes_check_room(run, fact_text(volume, "name"), &changes)
+				    : 0;
 		if (!has_changes || (exit_code == 0 && !changes_compare(&work, &changes))) {
 			exit_code = differ(run, work.path, work.volume, work.reason);
 		}

@@ -16,6 +16,9 @@
 #define CONVERT_VOLUMES_MAX 8	/* in one transaction, which suspends them all */
 #define SMALL_GRAIN_SECTORS 128 /* 64 KiB */
 #define SMALL_GRAINS_VOLUME_SECTORS (UINT64_C(1) << 31) /* 1 TiB, for which a log needs 720 MiB */
+/* Volumes from 64 MiB to 2 GiB get a log with room to grow. A smaller one would pay too much. */
+#define HEADROOM_FROM_SECTORS (UINT64_C(1) << 17)
+#define HEADROOM_TO_SECTORS (UINT64_C(1) << 22)
 
 /* ---- room ---- */
 
@@ -145,9 +148,21 @@ static bool maps_make_room_by_default(struct plan_work *work, Vx__Vol *vol, bool
 	const bool wants_small_grains = vol->grain_len == 0 && work->after->dg->fss &&
 					vol->len <= SMALL_GRAINS_VOLUME_SECTORS;
 
-	return (wants_small_grains &&
-		maps_make_room(work, vol, SMALL_GRAIN_SECTORS, is_converted)) ||
-	       maps_make_room(work, vol, vol->grain_len ?: map_grain_len(vol->len), is_converted);
+	if (!(wants_small_grains && maps_make_room(work, vol, SMALL_GRAIN_SECTORS, is_converted)) &&
+	    !maps_make_room(work, vol, vol->grain_len ?: map_grain_len(vol->len), is_converted)) {
+		return false;
+	}
+	/* The shortest log lets a volume with ordinary grains grow that far, also on a full disk.
+	 */
+	if (work->after->dg->fss && vol->grain_len == SMALL_GRAIN_SECTORS &&
+	    vol->len >= HEADROOM_FROM_SECTORS && vol->len < HEADROOM_TO_SECTORS) {
+		(void)logs_lengthen(
+			work, vol,
+			allocate_align_up(map_log_len(HEADROOM_TO_SECTORS, vol->region_len,
+						      SMALL_GRAIN_SECTORS)),
+			is_converted);
+	}
+	return true;
 }
 
 /* ---- the logs that a verb initializes ---- */
