@@ -6,10 +6,10 @@
 # shellcheck source=tests/bench/tiny.sh
 . "$(dirname "$0")/tiny.sh"
 
-measures large 9
+measures large 10
 measures log 5
 measures group 3
-measures instant 8
+measures instant 9
 measures application 6
 measures sites 2
 measures local 6
