@@ -181,6 +181,10 @@ static void plex_follow(const Vx__Config *before, const Vx__Config *after, const
 		absence->plex_rid = 0;
 		return;
 	}
+	/* A snapshot mirror, which gets no log, may become up to date only during the absence. */
+	absence->lacks_log |=
+		volume_plexes(after, vol).current > volume_plexes(before, old_vol).current &&
+		!mirrors_have_logs(after, vol);
 	absence->was_changed |= vol->len != old_vol->len || vol->restored != old_vol->restored ||
 				copies_plex_disks(before, old) != copies_plex_disks(after, plex) ||
 				(shell_may_act(faults.utility) &&
