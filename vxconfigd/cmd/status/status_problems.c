@@ -156,6 +156,13 @@ static void describe_freeze(const struct judge *judge, char *out, size_t size)
 	if (count > NAMED_VOLUMES_MAX) {
 		text_append(out, size, " and %zu more", count - NAMED_VOLUMES_MAX);
 	}
+	FACT_FOR_EACH (cache, judge->model, "caches") {
+		if (count > 0 && fact_is(cache, "state", "full")) {
+			text_append(out, size,
+				    ", except for writes that need room in a full cache");
+			break;
+		}
+	}
 	text_append(out, size, count > 0 ? ". All else" : "I/O");
 }
 
