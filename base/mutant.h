@@ -383,6 +383,8 @@
 	X(T24_IDENTITY, "a host with a new name keeps its groups") \
 	X(V24_RESCUE, "the only plex is copied also if its disk refuses a flush") \
 	X(V37_REFUSAL, "a disk that refuses writes is detached under either policy") \
+	X(V55_MIXED, "a volume on shared disks waits for the SAN, although its group has exported disks") \
+	X(V193_SITE, "the slaves read the heartbeats of all disks at the master's site") \
 	X(V55_PRIVATE, "a private group waits through an outage") \
 	X(V96_GATE, "vxiod uses a disk only while it has the lease") \
 	X(V97_FAILING, "a disk that fails its I/O is marked") \

@@ -16,9 +16,9 @@
 static uint64_t lost_in_epoch[DISKS_MAX];
 static bool is_exported[DISKS_MAX];
 
-void local_assign_disks(void)
+void local_assign_disks(unsigned int count)
 {
-	for (unsigned int i = 0; i < san.disk_count; i++) {
+	for (unsigned int i = 0; i < count; i++) {
 		san.disk[i].host = &world.host[i % world.host_count];
 	}
 }

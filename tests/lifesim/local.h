@@ -5,8 +5,8 @@
 
 #include "tests/lifesim/san.h"
 
-/* Gives the disks to the hosts in turn. */
-void local_assign_disks(void);
+/* Gives the first count disks to the hosts in turn. */
+void local_assign_disks(unsigned int count);
 /* The next three take and return a bit for each disk or host. A shared disk has no host. */
 unsigned int local_disks_of(const struct host *host);
 unsigned int local_hosts_of(unsigned int disks);

@@ -144,7 +144,7 @@ void player_run(struct script *script, void (*draw)(void), void (*record)(const 
 	world.ring_stall_ms = (uint32_t)head->ring_stall_ms;
 	hosts_create((unsigned int)head->hosts, head->conf);
 	if (player_has(WITH_LOCAL)) {
-		local_assign_disks();
+		local_assign_disks(player_has(WITH_MIXED) ? world.host_count : san.disk_count);
 	}
 	for (size_t i = 0; i < script->step_count; i++) {
 		if (script->step[i]->play == expect_play_log) {

@@ -13,7 +13,7 @@
 /* The bits follow the order of the words. */
 #define FEATURE_WORDS \
 	"shared takeover sites relayout repairs moves holes-ignored handovers local ioship " \
-	"reservations fencings ahead"
+	"reservations fencings ahead mixed"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,
@@ -28,6 +28,7 @@ enum script_feature {
 	WITH_RESERVATIONS = 1 << 10,
 	WITH_FENCINGS = 1 << 11,
 	WITH_AHEAD = 1 << 12,
+	WITH_MIXED = 1 << 13,
 };
 
 #define HOST_WORDS "a b c master slave"

@@ -221,7 +221,14 @@ static void control_outage(struct iod *iod, uint64_t asker, const Vx__Ipc *reque
 	struct iod_group *group = iod_group(iod, request->iod_outage->dgid);
 	struct volume *volume;
 
-	if (group != NULL) {
+	for (size_t i = 0; i < request->iod_outage->n_vol_rid; i++) {
+		volume =
+			iod_volume(iod, request->iod_outage->dgid, request->iod_outage->vol_rid[i]);
+		if (volume != NULL) {
+			volume_outage(volume);
+		}
+	}
+	if (group != NULL && request->iod_outage->n_vol_rid == 0) {
 		group->outage_ms = clock_ms();
 		LIST_FOREACH(volume, &group->volumes, link)
 		{

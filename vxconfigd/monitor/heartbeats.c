@@ -12,6 +12,7 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/disk/disk_heartbeat.h"
+#include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/metadata/volume/reattach.h"
 #include "vxconfigd/monitor/failing.h"
 #include "vxconfigd/monitor/gone.h"
@@ -242,6 +243,21 @@ void heartbeats_write(struct heartbeat_list *list, const struct group *group, bo
 	beats_sweep(list);
 }
 
+/* V193: the mirrors on such a disk are detached when the master is lost. */
+static bool disk_fails_with(const Vx__Config *config, const Vx__Dm *dm, const char *master)
+{
+	const size_t site = site_of_disk(config, dm);
+
+	for_each_disk (own, config) {
+		if (strcmp(own->host, master) == 0 &&
+		    (own == dm || (site != NO_SITE && site_of_disk(config, own) == site &&
+				   !LIFE_MUTANT(V193_SITE)))) {
+			return true;
+		}
+	}
+	return false;
+}
+
 void heartbeats_watch(struct heartbeat_list *list, const struct group *group)
 {
 	struct cview *cluster = &group->configd->cluster;
@@ -251,7 +267,8 @@ void heartbeats_watch(struct heartbeat_list *list, const struct group *group)
 		const struct disk *device = disk_by_id(group->configd->disks, dm->diskid);
 		struct heartbeat_disk *disk = beat_find(list, dm->diskid);
 
-		if (device != NULL && strcmp(dm->host, master) == 0 && !LIFE_MUTANT(V193_WATCH)) {
+		if (device != NULL && disk_fails_with(group->config, dm, master) &&
+		    !LIFE_MUTANT(V193_WATCH)) {
 			disk = disk ?: beat_create(list, group, dm);
 			if (!disk_heartbeat_is_busy(disk->writer)) {
 				disk->is_watched = true;
