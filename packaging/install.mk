@@ -40,7 +40,7 @@ CONFIGURATION := \
 	$(call entry,644,packaging/sos-extras,/etc/sos/extras.d/vxha) \
 	$(call entry,644,packaging/logrotate,/etc/logrotate.d/vxha) \
 	$(call entry,644,packaging/needrestart.conf,/etc/needrestart/conf.d/vxha.conf)
-OWN_DIRS := $(DROP_IN_DIR) $(OCF_DIR) $(DOC_DIR)/design $(DOC_DIR)/examples $(DOC_DIR) $(SHARE_DIR)/prometheus $(SHARE_DIR) \
+OWN_DIRS := $(DROP_IN_DIR) $(UNIT_DIR)/dev-vx-.device.d $(OCF_DIR) $(DOC_DIR)/design $(DOC_DIR)/examples $(DOC_DIR) $(SHARE_DIR)/prometheus $(SHARE_DIR) \
 	/etc/vxha/hooks.d /etc/vxha
 
 # Scripts for VxVM call the utilities in these directories.

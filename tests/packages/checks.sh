@@ -49,5 +49,5 @@ eventually() {
 # Lists the files below a directory with their modes, but for what the package tools add or compress.
 list_files() {
 	find "$1" ! -type d -printf '%P %M %l\n' | sed 's/\.gz / /' |
-		grep -vE '^usr/(share/doc/[^/]*/(copyright|changelog)|share/licenses/|lib/\.build-id/)' | sort
+		grep -vE '^usr/(share/doc/[^/]*/(copyright|changelog)|share/licenses/|share/lintian/|lib/\.build-id/)' | sort
 }
