@@ -16,6 +16,7 @@ FIND_LOOP="loop=\$(lsblk -dnpo KNAME $BLOCK)"
 # replay NODE: udev sees the block device as when it has just been attached (md acts on "add", LVM on "change").
 replay() {
 	on "$1" "$FIND_LOOP"'; udevadm settle; for action in add change; do udevadm trigger --settle --action $action $loop; done
+		udevadm settle
 		while systemctl list-jobs | grep -q lvm-activate || systemctl -q is-active "lvm-activate-*"; do sleep 1; done'
 }
 
@@ -70,7 +71,7 @@ part_stacks() {
 	check "udev on n2 sees the volume" replay n2
 	expect "md is not assembled there" on n2 '! grep -sE "loop|ublk" /proc/mdstat'
 	with_rules n2 no && replay n2
-	expect "control: without the rules udev assembles it" on n2 'grep -E "loop|ublk" /proc/mdstat'
+	wait_for 120 "control: without the rules udev assembles it" on n2 'grep -E "loop|ublk" /proc/mdstat'
 	with_rules n2 yes
 	check "the array is stopped and erased" on n2 "$FIND_LOOP"'; udevadm settle; mdadm -q --stop --scan; wipefs -qa $loop'
 }
