@@ -57,7 +57,7 @@ ifneq ($(SAN),)
 # With gcc's shared ones UBSan ignores log_path, and a daemon has no standard error.
 LDFLAGS += $(if $(findstring clang,$(CC)),,-static-libasan -static-libubsan)
 endif
-VERSION := 0.5.0
+VERSION := 0.6.0
 export PATH := $(PATH):/usr/sbin:/sbin
 
 # With ccache installed, all clones share their objects. So no object names the directory of its clone.

@@ -12,7 +12,7 @@
 #	data				relaid, whose relayout is paused; origin, with the instant snapshots thin and full
 #	rooms, shared, d10 and d11	sited, with a mirror at each site; the site west (d11) is detached
 #
-# Release 0.4.0 does all that too. In the cold test its vxbackup also begins a chain of backups of data/saved.
+# Releases 0.4.0 and 0.5.0 do all that too. In the cold test their vxbackup also begins a chain of backups of data/saved.
 #
 # The test sets RELEASE to the version, and sources this file after check.sh.
 #
@@ -27,6 +27,7 @@ case $RELEASE in
 0.2.0) OLD_BUILD=build/released-0.2.0 OLD_PROTOCOL=24 OLD_FORMAT=1.2 UNCACHED=rdsk ;;
 0.3.0) OLD_BUILD=build/released-0.3.0 OLD_PROTOCOL=25 OLD_FORMAT=1.3 UNCACHED=rdsk ;;
 0.4.0) OLD_BUILD=build/released-0.4.0 OLD_PROTOCOL=26 OLD_FORMAT=1.4 UNCACHED=rdsk ;;
+0.5.0) OLD_BUILD=build/released-0.5.0 OLD_PROTOCOL=27 OLD_FORMAT=1.5 UNCACHED=rdsk ;;
 esac
 [ "$RELEASE" = 0.1.0 ] || CONFIGURE+=" && echo 'compat = 2' >>/etc/vxha/vxha.conf"
 DEVICE=/dev/vx/$UNCACHED/data/vol1
@@ -270,7 +271,8 @@ backups_are() {	# backups_are "NUMBER:TYPE:PARENT:STATE..." WORD...: as that vxb
 		json_is '[.backups[] | "\(.number):\(.type):\(.parent):\(.state)"] | join(" ") == $wanted' --arg wanted "$1"
 }
 
-# The released vxbackup makes a full backup and an increment. The last write is known only to its snapshot.
+# The released vxbackup makes a full backup and an increment. The last write is known only to the snapshot that 0.4.0
+# keeps, or to the change map.
 backups_make() {
 	has_vxbackup || return 0
 	mkdir "$BACKUPS"

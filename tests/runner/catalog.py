@@ -8,7 +8,7 @@ from pathlib import Path
 LONG = bool(os.environ.get("LONG"))
 SANITIZERS = os.environ.get("SAN")
 UNIT_BUILDS = ["-san"] if SANITIZERS else ["", "-san"] if LONG else [""]
-RELEASES = ["0.4.0", "0.3.0", "0.2.0", "0.1.0"]
+RELEASES = ["0.5.0", "0.4.0", "0.3.0", "0.2.0", "0.1.0"]
 
 # The arguments of make for each name that a test can need. The builds run one at a time, in this order.
 BUILDS = {
