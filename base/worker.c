@@ -27,7 +27,11 @@
 #include "base/errors.h"
 #include "base/limits.h"
 
-#define WORKER_STACK_BYTES (1024 * 1024)
+/*
+ * corosync_cfg_get_node_addrs() has a buffer of 1 MiB on the stack, as do the dispatch functions of Corosync's libraries.
+ * Below 2 MiB a stack gets no huge page, so only the pages that a job touches cost memory.
+ */
+#define WORKER_STACK_BYTES (1536 * 1024)
 
 STAILQ_HEAD(worker_jobs, worker_job);
 

@@ -413,3 +413,26 @@ int corosync_settings_read(struct corosync_settings *settings)
 	*settings = found;
 	return 0;
 }
+
+int corosync_settings_read_hosts(const struct corosync_settings *settings, uint32_t nodeid,
+				 char out_host[VX_LINKS_MAX][COROSYNC_HOST_SIZE])
+{
+	struct corosync_settings asked = { .handle = settings->handle, .is_known = true };
+	char key[CMAP_KEYNAME_MAXLEN];
+	uint32_t found = 0;
+	int place = -1;
+
+	while (found != nodeid && asked.is_known && ++place < CMAP_PLACES) {
+		snprintf(key, sizeof(key), "nodelist.node.%d.nodeid", place);
+		(void)settings_have_got(&asked, cmap_get_uint32(asked.handle, key, &found));
+	}
+	for (int number = 0; number < VX_LINKS_MAX; number++) {
+		char *value = NULL;
+
+		snprintf(key, sizeof(key), "nodelist.node.%d.ring%d_addr", place, number);
+		(void)settings_have_got(&asked, cmap_get_string(asked.handle, key, &value));
+		snprintf(out_host[number], COROSYNC_HOST_SIZE, "%s", value ?: "");
+		free(value);
+	}
+	return asked.is_known ? 0 : -VX_E_AGAIN;
+}

@@ -36,6 +36,8 @@ const struct cluster_node *cluster_node_find(const struct cluster_info *info, ui
 /* Place of a node in the list, VX_NODES_MAX if it is not there. */
 uint32_t cluster_node_place(const struct cluster_info *info, uint32_t nodeid);
 
+#define COROSYNC_HOST_SIZE 256
+
 /* The settings of the links that Corosync runs with (R37). */
 struct corosync_settings {
 	uint64_t handle;
@@ -48,6 +50,9 @@ int corosync_settings_open(struct corosync_settings *settings);
 void corosync_settings_close(struct corosync_settings *settings);
 /* Returns 0, or -VX_E_AGAIN and changes nothing. */
 int corosync_settings_read(struct corosync_settings *settings);
+/* Reads the node's ringX_addr of each link: an address, a host name, or "". Returns 0 or -VX_E_AGAIN. */
+int corosync_settings_read_hosts(const struct corosync_settings *settings, uint32_t nodeid,
+				 char out_host[VX_LINKS_MAX][COROSYNC_HOST_SIZE]);
 
 /*
  * Follows the token and consensus time-outs that Corosync runs with, and the sync_timeout of its quorum

@@ -84,25 +84,86 @@ static void knet_read(struct corosync_reader *reader, struct corosync_node_links
 	}
 }
 
+/* Returns how many addresses Corosync has for the node, in the order of their links. */
+static int addresses_get(struct corosync_reader *reader, uint32_t nodeid,
+			 corosync_cfg_node_address_t out_found[VX_LINKS_MAX])
+{
+	int count = 0;
+
+	/* The library sets only the family and the address, and leaves the scope as it is. */
+	memset(out_found, 0, VX_LINKS_MAX * sizeof(*out_found));
+
+	const cs_error_t error =
+		corosync_cfg_get_node_addrs(reader->cfg, nodeid, VX_LINKS_MAX, &count, out_found);
+
+	reader->has_failed |= error == CS_ERR_TRY_AGAIN || error == CS_ERR_LIBRARY;
+	return error == CS_OK ? count : 0;
+}
+
+static void link_set_socket(struct corosync_link *link, const void *socket_address, size_t length)
+{
+	struct sockaddr_storage name = { 0 };
+	char address[COROSYNC_ADDRESS_SIZE];
+
+	memcpy(&name, socket_address, length);
+	if (getnameinfo((struct sockaddr *)&name, sizeof(name), address, sizeof(address), NULL, 0,
+			NI_NUMERICHOST) == 0) {
+		link_set(link, address, true);
+	}
+}
+
 /* The transports udp and udpu have one link. */
 static void udp_read(struct corosync_reader *reader, struct corosync_node_links *node)
 {
 	corosync_cfg_node_address_t found[VX_LINKS_MAX];
-	struct sockaddr_storage name = { 0 };
-	char address[COROSYNC_ADDRESS_SIZE];
-	int count = 0;
-	const cs_error_t error =
-		corosync_cfg_get_node_addrs(reader->cfg, node->nodeid, VX_LINKS_MAX, &count, found);
 
-	reader->has_failed |= error == CS_ERR_TRY_AGAIN || error == CS_ERR_LIBRARY;
-	if (error != CS_OK || count == 0) {
-		return;
+	if (addresses_get(reader, node->nodeid, found) > 0) {
+		link_set_socket(&node->link[0], found[0].address, sizeof(found[0].address));
 	}
-	memcpy(&name, found[0].address, sizeof(found[0].address));
-	if (getnameinfo((struct sockaddr *)&name, sizeof(name), address, sizeof(address), NULL, 0,
-			NI_NUMERICHOST) == 0) {
-		link_set(&node->link[0], address, true);
+}
+
+/*
+ * knet has no link while the node has no peer. The node list then gives the numbers of the links
+ * and their addresses, and Corosync what it has made of a host name.
+ */
+static void lone_read(struct corosync_reader *reader, struct corosync_node_links *own)
+{
+	const struct addrinfo numeric = { .ai_flags = AI_NUMERICHOST };
+	corosync_cfg_node_address_t found[VX_LINKS_MAX];
+	char host[VX_LINKS_MAX][COROSYNC_HOST_SIZE];
+	const int count = addresses_get(reader, own->nodeid, found);
+	int index = 0;
+
+	reader->has_failed |=
+		corosync_settings_read_hosts(&reader->settings, own->nodeid, host) != 0;
+	for (int number = 0; number < VX_LINKS_MAX && index < count; number++) {
+		struct addrinfo *parsed = NULL;
+
+		if (host[number][0] == '\0') {
+			continue;
+		}
+		if (getaddrinfo(host[number], NULL, &numeric, &parsed) == 0) {
+			link_set_socket(&own->link[number], parsed->ai_addr, parsed->ai_addrlen);
+			freeaddrinfo(parsed);
+		} else {
+			link_set_socket(&own->link[number], found[index].address,
+					sizeof(found[index].address));
+		}
+		index++;
 	}
+	if (index == 0 && count > 0) { /* Corosync has resolved the name of the node. */
+		link_set_socket(&own->link[0], found[0].address, sizeof(found[0].address));
+	}
+}
+
+static bool node_has_link(const struct corosync_node_links *node)
+{
+	for (int number = 0; number < VX_LINKS_MAX; number++) {
+		if (node->link[number].address[0] != '\0') {
+			return true;
+		}
+	}
+	return false;
 }
 
 int corosync_links_read(struct corosync_reader *reader, const struct cluster_info *info,
@@ -120,11 +181,15 @@ int corosync_links_read(struct corosync_reader *reader, const struct cluster_inf
 		struct corosync_node_links *node = &out_links->node[out_links->count];
 
 		node->nodeid = info->node[out_links->count].nodeid;
-		if (!reader->settings.is_knet || info->count == 1) {
+		if (!reader->settings.is_knet) {
 			udp_read(reader, node);
 		} else if (node != own) {
 			knet_read(reader, node, own);
 		}
+	}
+	/* The list may still have peers that a reload has removed. */
+	if (reader->settings.is_knet && !node_has_link(own)) {
+		lone_read(reader, own);
 	}
 	return reader->has_failed ? -VX_E_AGAIN : 0;
 }

@@ -30,13 +30,13 @@ static void check_corosync_basics(struct check *check)
 			  VX_NODES_MAX);
 		check_remedy(check, "Correct the nodelist in corosync.conf.");
 	} else if (nodes == 1) {
-		check_add(
-			check, CHECK_WARNING, "quorum.config",
-			"Cluster %s has only one node, like the example that comes with Corosync.",
-			name);
+		check_add(check, CHECK_WARNING, "quorum.config",
+			  "Cluster %s has only one node, so no other can take its services over.",
+			  name);
 		check_remedy(check,
-			     "Set up the cluster: pcs cluster setup, or crm cluster init and "
-			     "crm cluster join.");
+			     "Add a node: pcs cluster node add, or crm cluster join. If this is "
+			     "the example that comes with Corosync, replace it: pcs cluster setup, "
+			     "or crm cluster init.");
 	}
 	check_else_ok(check, "quorum.config", "Cluster %s has %zu nodes.", name, nodes);
 }
