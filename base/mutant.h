@@ -321,6 +321,14 @@
 	X(R37_AGREE, "a new key is used only when all nodes have it") \
 	X(R37_REMEMBER, "a node that restarts before a reload still has the key in use") \
 	X(R37_REVOKE, "the connections of a replaced key end") \
+	X(T36_QUEUE, "the master drops the request of its own utility that has ended") \
+	X(T36_RELAY, "a slave forwards no request of a utility that has ended") \
+	X(T36_FORWARDED, "the master drops a request that a slave withdraws") \
+	X(T36_VOTE, "the node of a withdrawn request votes against its proposal") \
+	X(T36_LEFT, "the master drops the requests of a node that has left") \
+	X(T36_RESTART, "the master drops the requests of a vxconfigd that was replaced") \
+	X(T36_IMPORT, "a withdrawn import changes nothing while it is planned") \
+	X(T36_DISK, "a withdrawn command writes to no further disk") \
 	X(T35_HOLD, "a node that cannot reach a host has none of its plexes detached") \
 	X(T35_COPIES, "a master that may be on the losing side moves no configuration copy") \
 	X(T35_MASTER, "the master's role moves to the winning side") \

@@ -25,6 +25,7 @@ static const struct configd_ops configd_ops = {
 	.disks_released = wiring_disks_released,
 	.txn_finished = request_ended,
 	.txn_deferred = request_aside,
+	.txn_is_withdrawn = server_has_withdrawn,
 	.txn_progressed = steps_moved,
 	.txn_quiesced = steps_quiet,
 	.txn_idle = request_kick,

@@ -13,6 +13,7 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/local.h"
 #include "tests/lifesim/player.h"
+#include "tests/lifesim/proposals.h"
 #include "tests/lifesim/restarts.h"
 #include "tests/lifesim/sites.h"
 #include "tests/lifesim/tally.h"
@@ -43,15 +44,17 @@ struct before {
 struct result {
 	const char *output; /* of the last command */
 	bool succeeded, warned;
+	const struct process *proposer; /* NULL, or the utility that was cut off in a transaction */
 	bool is_certain; /* No command was cut off, so nothing of the action can happen later. */
 };
 
 static struct result last_result;
-/* The previous command, if it was cut off. Its change may still commit during the next one. */
-static struct command interrupted;
-/* The two before it, if they were cut off and no command has succeeded since. They may still wait.
- */
-static struct command interrupted_earlier[2];
+/* The commands that were cut off in a transaction, which may commit during the next command. */
+static struct under_way {
+	struct command command;
+	const struct process *utility;
+} under_way[4];
+static size_t under_way_count;
 
 /* ---- running ---- */
 
@@ -113,6 +116,11 @@ static struct result commands_run(struct host *host, const struct command *comma
 		result.output = job->output;
 		result.succeeded = status == 0 || may_fail;
 		result.is_certain &= status >= 0;
+		if (status < 0) {
+			proposals_on_cut_off(job->process);
+			result.proposer =
+				proposals_are_open(job->process) ? job->process : result.proposer;
+		}
 		check_checksums(job->output);
 		result.warned |= strstr(job->output, "warning") != NULL ||
 				 strstr(job->output, "WARNING") != NULL;
@@ -154,13 +162,21 @@ static unsigned int purpose_for(const struct command *command, const struct mode
 	return command->volume == volume || command->volume == NULL ? command->purpose : 0;
 }
 
+static unsigned int purpose_under_way(const struct model_volume *volume)
+{
+	unsigned int purpose = 0;
+
+	for (size_t i = 0; i < under_way_count; i++) {
+		purpose |= purpose_for(&under_way[i].command, volume);
+	}
+	return purpose;
+}
+
 static void check_volume(const struct command *command, const struct before *before, size_t index)
 {
 	const struct model_volume *volume = model.volume[index];
 	const struct copy_count was = before->copies[index];
-	unsigned int purpose = purpose_for(command, volume) | purpose_for(&interrupted, volume) |
-			       purpose_for(&interrupted_earlier[0], volume) |
-			       purpose_for(&interrupted_earlier[1], volume);
+	unsigned int purpose = purpose_for(command, volume) | purpose_under_way(volume);
 	struct copy_count is = copies_tally(volume);
 	unsigned int mirrors = was.mirrors;
 
@@ -181,9 +197,8 @@ static void check_volume(const struct command *command, const struct before *bef
 	if ((command->purpose & ENDS_GROUP) != 0 && strstr(command->text, "dry-run") == NULL) {
 		return;
 	}
-	/* The restore of a utility that was killed may be committed during the next command. */
 	if (volume != command->volume && volume->vol->restored != before->restored[index] &&
-	    (purpose_for(&interrupted, volume) & RESTORES) != 0) {
+	    (purpose_under_way(volume) & RESTORES) != 0) {
 		return;
 	}
 	if ((purpose & DROPS_ONE) != 0 && mirrors > 0) {
@@ -242,7 +257,7 @@ static void check_apart(const struct command *command, const struct before *befo
 	    !exempts(APART_DETOUR,
 		     !before->stays_calm && strstr(command->text, "relayout") != NULL) &&
 	    !exempts(APART_REPLACED, strstr(command->text, "-k adddisk") != NULL) &&
-	    !exempts(REPLY_LOST, !result->is_certain || interrupted.text != NULL ||
+	    !exempts(REPLY_LOST, !result->is_certain || under_way_count > 0 ||
 					 (!before->stays_calm && !result->succeeded))) {
 		world_fail(
 			"APART \"%s\" puts %s and its snapshot %s on one disk, and does not say so",
@@ -330,6 +345,40 @@ static bool io_is_shipped(void)
 	return lacks_path && model.config != NULL && model.config->dg->ioship;
 }
 
+/* Returns true if a transaction under way removes the snapshot that the command is to retake. */
+static bool snapshot_is_being_removed(const struct command *command)
+{
+	for (size_t i = 0; i < under_way_count; i++) {
+		const struct command *earlier = &under_way[i].command;
+		const bool removes = (earlier->purpose & (RETURNS | RESTORES)) != 0 &&
+				     (earlier->purpose & RETAKES) == 0;
+
+		if ((removes && earlier->snapshot == command->snapshot) ||
+		    (strstr(earlier->text, "vxbackup") != NULL &&
+		     strstr(command->text, " vxb-") != NULL)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* The proposal of a master that has died is never answered, and ends before a command succeeds. */
+static void under_way_update(const struct command *command, const struct result *result)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < under_way_count && !result->succeeded; i++) {
+		if (proposals_are_open(under_way[i].utility)) {
+			under_way[kept++] = under_way[i];
+		}
+	}
+	if (result->proposer != NULL) {
+		kept -= kept == VX_COUNT_OF(under_way);
+		under_way[kept++] = (struct under_way){ *command, result->proposer };
+	}
+	under_way_count = kept;
+}
+
 static struct result command_run(struct host *host, const struct command *command)
 {
 	const uint64_t changed_us = faults.changed_us;
@@ -344,20 +393,9 @@ static struct result command_run(struct host *host, const struct command *comman
 	thread_sleep(20 * MS); /* The reply may overtake the load of the change. */
 	before.stays_calm = was_calm && faults.changed_us == changed_us && result.is_certain;
 	check_action(command, &before, &result);
-	/* A snapback or restore that was cut off may have removed the snapshot before this command
-	 * found it. */
-	const bool removes = (interrupted.purpose & (RETURNS | RETAKES)) == RETURNS ||
-			     (interrupted.purpose & (RESTORES | RETAKES)) == RESTORES;
-	const bool was_missing = strstr(result.output, "not found") != NULL;
-	/* So may a backup that was cut off, which removes its own snapshot. */
-	const bool came_late = (removes && interrupted.snapshot == command->snapshot &&
-				(was_missing || !result.is_certain)) ||
-			       (was_missing && interrupted.text != NULL &&
-				strstr(interrupted.text, "vxbackup") != NULL &&
-				strstr(command->text, " vxb-") != NULL);
-
 	if (command->volume != NULL && before.copies[index_of(command->volume)].mirrors > 0 &&
-	    !came_late) {
+	    !(snapshot_is_being_removed(command) &&
+	      (strstr(result.output, "not found") != NULL || !result.is_certain))) {
 		check_finish(command);
 	}
 	/* Unless a command was cut off, nothing of the action can happen later. */
@@ -379,10 +417,7 @@ void command_play_try(const struct step *step)
 
 	last_result = command_run(step_host(step), &command);
 	restarts_on_command(step->command, last_result.is_certain);
-	interrupted_earlier[1] =
-		last_result.succeeded ? (struct command){ 0 } : interrupted_earlier[0];
-	interrupted_earlier[0] = last_result.succeeded ? (struct command){ 0 } : interrupted;
-	interrupted = last_result.is_certain ? (struct command){ 0 } : command;
+	under_way_update(&command, &last_result);
 }
 
 void command_play_run(const struct step *step)

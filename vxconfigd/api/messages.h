@@ -121,6 +121,7 @@
 	X(PEER_MISSING, 1042, NOPEER, "Disk group %s: vxconfigd is not running on node %s: nothing was changed") \
 	X(NODE_REFUSED, 1043, REFUSED, "Disk group %s: refused by node %s: %s") \
 	X(NODE_LEFT, 1044, ABORTED, "Disk group %s: the change was aborted, nothing was changed: %s") \
+	X(WITHDRAWN, 2170, ABORTED, "The request was withdrawn, because its utility or vxconfigd had ended") \
 	X(RECONFIG, 1045, RECONF, "Cluster reconfiguration in progress: try again") \
 	X(COPIES_LOST, 1046, MINORITY, "Disk group %s: the change was not stored on enough disks: %s") \
 	X(NO_FENCING, 1047, NOFENCE, "Disk group %s: not imported: fencing was not enabled in Pacemaker when node %s joined") \

@@ -46,6 +46,7 @@ struct configd_ops {
 	/* from txn/ */
 	void (*txn_finished)(struct group *group, int error, uint32_t node, const char *reason);
 	void (*txn_deferred)(struct group *group);	 /* until the next view */
+	bool (*txn_is_withdrawn)(struct group *group);	 /* a request of the pending proposal (T36) */
 	void (*txn_progressed)(struct configd *configd); /* the core takes an event */
 	void (*txn_quiesced)(struct configd *configd);	 /* a group's master has nothing under way */
 	void (*txn_idle)(struct configd *configd);	 /* a group has handled all its events */

@@ -377,6 +377,7 @@ void steps_on_view(struct configd *configd, const Vx__View *view)
 	takeover_cancel(configd);
 	cview_set(&configd->cluster, view);
 	configd->cluster.mastership += !cview_is_master(&configd->cluster);
+	request_withdraw_former(configd);
 	txn_run_all(configd, &event); /* until the exchange opens them again */
 	log_notice("%sview=%#llx members=%zu master=%s", configd->is_private ? "private " : "",
 		   (unsigned long long)view->epoch,
@@ -447,6 +448,7 @@ void steps_on_peer(struct configd *configd, uint32_t nodeid, bool up)
 	peer->ready = false;
 	peer->join = false;
 	disk_access_forget(configd, nodeid);
+	request_withdraw_node(configd, nodeid);
 	if (!configd->steps->decided) { /* its state must come again */
 		proto_free(peer->state);
 		peer->state = NULL;

@@ -193,6 +193,8 @@ static void exchange_send_state(struct configd *configd)
 	}
 	exchange_add_notes(configd, state);
 	exchange_add_disk_groups(configd, state);
+	relay_send_withdrawals(configd); /* T36: the master decides only after this state */
+	state->awaits_no_change = !relay_awaits_change(configd);
 	msg.body_case = VX__CFG_MSG__BODY_STATE;
 	msg.state = state;
 	if (clust_send_config(configd->clust, &msg) != 0) {
@@ -255,6 +257,9 @@ static void exchange_on_state(struct configd *configd, uint32_t from, const Vx__
 
 	if (peer == NULL) {
 		return;
+	}
+	if (state->awaits_no_change) { /* T36 */
+		request_withdraw_node(configd, from);
 	}
 	gone_hear(configd, state);
 	for (size_t i = 0; i < state->n_group; i++) {

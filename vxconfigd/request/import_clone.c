@@ -323,7 +323,8 @@ static void clone_on_read(void *ctx, struct copies_found *found)
 {
 	struct clone_import *import = ctx;
 	Vx__Checkpoint *checkpoint = PROTO_NEW(vx__checkpoint, Vx__Checkpoint);
-	int rc = clone_check_found(import, found);
+	int rc = import->req->is_withdrawn ? request_say(import->req, WITHDRAWN)
+					   : clone_check_found(import, found);
 
 	import->checkpoint = checkpoint;
 	if (rc != 0) {

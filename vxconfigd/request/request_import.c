@@ -56,6 +56,12 @@ static bool import_is_forced(const Vx__Request *request)
 	return request_flags(request).force || group_history_is_chosen(request);
 }
 
+/* T36: an import takes leases, asks for views and relabels clones before it is proposed. */
+static bool import_is_withdrawn(const struct request *req)
+{
+	return req->is_withdrawn && !LIFE_MUTANT(T36_IMPORT);
+}
+
 static void import_end(struct import *import, int error)
 {
 	struct configd *configd = import->req->configd;
@@ -367,6 +373,8 @@ static void import_on_read(void *ctx, struct copies_found *found)
 	/* The node may have aborted while it read the copies. */
 	if (!configd->cluster.member && !LIFE_MUTANT(R13_IMPORT)) {
 		rc = -VX_E_NOTMEMBER;
+	} else if (import_is_withdrawn(req)) {
+		rc = request_say(req, WITHDRAWN);
 	} else if (group_find_on_node(configd, import->target.dgid) == NULL &&
 		   ownership_check_import(req, import->target.dgid, found) != 0) {
 		rc = -VX_E_OWNER;
@@ -451,6 +459,9 @@ static void import_on_scanned(void *ctx)
 	bool promotes = request_flags(req->request).use_clones && !req->promoted;
 	int rc = req->configd->cluster.member ? import_find(req, promotes, &import->target) : -VX_E_NOTMEMBER;
 
+	if (rc == 0 && import_is_withdrawn(req)) {
+		rc = request_say(req, WITHDRAWN);
+	}
 	if (rc != 0) {
 		import_end(import, rc);
 		return;
@@ -544,7 +555,7 @@ const Vx__Request *request_import_waiting(const struct configd *configd, const c
 	TAILQ_FOREACH(req, &configd->request_context->creating, next)
 	{
 		if (strcmp(req->force_dgid, dgid) == 0) {
-			return request_is_void(req) ? NULL : req->request;
+			return request_is_void(req) || import_is_withdrawn(req) ? NULL : req->request;
 		}
 	}
 	return NULL;

@@ -238,6 +238,13 @@ static void request_end_void(struct request *req)
 	request_end(req, "aborted");
 }
 
+static void request_end_withdrawn(struct request *req)
+{
+	request_unplan(req);
+	request_say(req, WITHDRAWN);
+	request_end(req, "aborted");
+}
+
 /* The plan is made (or not): propose it, answer it, or wait for the next view. */
 static void request_on_planned(struct request *req, int error)
 {
@@ -264,7 +271,7 @@ static void request_on_planned(struct request *req, int error)
 		return;
 	}
 	if (error == 0 && req->propose != NULL && request_may_begin(configd) &&
-	    !request_is_void(req) && txn_can_begin(&group->txn, &node) == 0) {
+	    !request_is_void(req) && !req->is_withdrawn && txn_can_begin(&group->txn, &node) == 0) {
 		request_begin(req);
 		return;
 	}
@@ -276,7 +283,7 @@ static void request_on_planned(struct request *req, int error)
 	if (error == -VX_E_AGAIN || (error == 0 && req->propose != NULL)) {
 		request_unplan(req);
 		TAILQ_INSERT_HEAD(group != NULL ? &group->queue : &configd->request_context->creating, req, next);
-		if (req->lease_dgid[0] != '\0') {
+		if (req->lease_dgid[0] != '\0' || req->is_withdrawn) {
 			request_kick(configd);
 		}
 		return;
@@ -347,6 +354,9 @@ static void request_list_expire(struct request_list *list)
 		if (request_is_void(req)) {
 			TAILQ_REMOVE(list, req, next);
 			request_end_void(req);
+		} else if (req->is_withdrawn) { /* T36 */
+			TAILQ_REMOVE(list, req, next);
+			request_end_withdrawn(req);
 		}
 	}
 }
@@ -426,6 +436,10 @@ static void request_end_one(struct request *req, int error, uint32_t node, const
 {
 	char who[VX_REASON_MAX];
 
+	if (error != 0 && error != -VX_E_LOST && req->is_withdrawn) {
+		request_end_withdrawn(req);
+		return;
+	}
 	if (error != 0) {
 		request_explain(req, error, node, reason);
 		log_notice("dg=%s change not completed: %s: %s%s%s", request_group_name(req),
@@ -594,7 +608,7 @@ bool request_waits(const struct group *group, const uint8_t *txid)
 	TAILQ_FOREACH(req, &group->queue, next)
 	{
 		if (request_has_txid(req, txid)) {
-			return !request_is_void(req);
+			return !request_is_void(req) && !req->is_withdrawn;
 		}
 	}
 	return false;
@@ -627,4 +641,9 @@ int request_context_create(struct configd *configd)
 const Vx__Reply *request_answered(const struct configd *configd, const uint8_t *txid)
 {
 	return answers_find(configd->request_context->answers, txid);
+}
+
+void request_remember(struct configd *configd, const uint8_t *txid, const Vx__Reply *reply)
+{
+	answers_add(configd->request_context->answers, txid, reply);
 }

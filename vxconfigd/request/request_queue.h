@@ -21,6 +21,7 @@ struct request {
 	Vx__Propose *propose; /* NULL: not planned yet */
 	uint64_t mastership;  /* configd's when it came; void once that is another one (T11) */
 	bool lost;	      /* its group went away while it was planned */
+	bool is_withdrawn;    /* it is not proposed, or not again (T36) */
 	const Vx__Config *base; /* while it is planned on the result of others (T15) */
 	uint32_t part; /* half of a transaction that failed: it shares with these only; 0: all */
 	struct plan *plan;    /* NULL where there is none (import, activation) */
@@ -61,6 +62,8 @@ void request_give_up(struct configd *configd, const char *reason);
 bool request_any(struct configd *configd);
 /* Returns the reply that this master gave lately, or NULL (T11). */
 const Vx__Reply *request_answered(const struct configd *configd, const uint8_t *txid);
+/* Keeps the reply to a request that has reached no master, so that its outcome is known here. */
+void request_remember(struct configd *configd, const uint8_t *txid, const Vx__Reply *reply);
 /* Is it waiting or under way here? */
 bool request_is_known(struct configd *configd, const uint8_t *txid);
 /* It was put aside, and is begun again in the view that comes. */
@@ -72,6 +75,19 @@ void request_report(struct configd *configd, Vx__IodReport *report, size_t room)
 /* The same for one: waits_for is text. False: no room. */
 bool request_report_one(Vx__IodReport *report, size_t room, const Vx__Request *request,
 			const char *node, uint64_t since_ms, const char *group, const char *text);
+
+/* ---- request_withdraw.c: T36 ---- */
+
+/*
+ * These mark typed requests as withdrawn, and call nothing back. A request that has not been
+ * proposed ends as aborted from the loop. The second one ignores the daemons' own requests.
+ */
+void request_withdraw(struct configd *configd, const uint8_t *txid);
+void request_withdraw_node(struct configd *configd, uint32_t nodeid);
+/* Withdraws the requests of the nodes that are no members, or have joined in this view. */
+void request_withdraw_former(struct configd *configd);
+/* Returns true if the transaction that this master has begun carries a withdrawn request. */
+bool request_has_withdrawn(const struct group *group);
 
 /* ---- request_plan.c: from a request to a proposal ---- */
 

@@ -79,7 +79,7 @@ void request_gather(struct request *first)
 	}
 	after = revision_create(group->config);
 	goes_on = revision_replay(after, group->config, first->propose->delta, reason) == 0;
-	while (goes_on && (req = request_next(group)) != NULL && req->part == first->part &&
+	while (goes_on && (req = request_next(group)) != NULL && req->part == first->part && !req->is_withdrawn &&
 	       request_is_internal(req->request) == request_is_internal(first->request) &&
 	       share_allows(req->request) && (request_takes_mirror(first) || !request_takes_mirror(req))) {
 		request_take(group);

@@ -42,6 +42,7 @@ struct server {
 	uint64_t cookies;			 /* numbers the requests to other nodes */
 	TAILQ_HEAD(, disk_setup_job) disk_waits; /* until their disk is free */
 	struct loop_timer disk_timer;		 /* makes them check again */
+	struct loop_timer withdrawal_timer;	 /* for the relays of utilities that have ended */
 	struct loop_timer stop_timer;		 /* ends the daemon after vxdctl stop */
 };
 

@@ -10,12 +10,14 @@
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/request/outcome.h"
 #include "vxconfigd/plan/plan.h"
+#include "vxconfigd/protocol/share.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/server/context.h"
 
@@ -23,11 +25,18 @@ struct relay {
 	TAILQ_ENTRY(relay) next;
 	struct ask *ask;
 	uint64_t cookie;
+	uint64_t withdrawal_cookie; /* of the last withdrawal that was sent; 0: none */
 	bool orphan;	   /* its master is gone: the view that follows decides */
 	uint64_t since_ms; /* wall clock: when it came */
 	uint64_t sent_ms;  /* first, to a master; 0: not yet */
 	uint64_t heard_ms; /* the master's last word on it, or when it was asked */
 };
+
+/* The master may still answer the former vxconfigd of this node, which had another serial. */
+static uint64_t relay_new_cookie(struct configd *configd)
+{
+	return (configd->serial >> 8) + ++configd->server->cookies;
+}
 
 static void relay_free(struct configd *configd, struct relay *relay)
 {
@@ -101,7 +110,7 @@ void relay_submit(struct configd *configd, struct ask *ask)
 	struct relay *relay = proto_grow(NULL, 0, sizeof(*relay));
 
 	*relay = (struct relay){ .ask = ask,
-				 .cookie = ++configd->server->cookies,
+				 .cookie = relay_new_cookie(configd),
 				 .since_ms = clock_wall_ms() };
 	TAILQ_INSERT_TAIL(&configd->server->relays, relay, next);
 	/* to a master whose process is known: else nobody could say later whether it has the
@@ -116,12 +125,129 @@ void relay_submit(struct configd *configd, struct ask *ask)
 	}
 }
 
+/* ---- T36: the utility has ended ---- */
+
+static bool relay_is_withdrawn(const struct relay *relay)
+{
+	return relay->ask->is_withdrawn && !LIFE_MUTANT(T36_RELAY);
+}
+
+/* No master has the request, or will get it. */
+static void relay_drop(struct configd *configd, struct relay *relay)
+{
+	Vx__Reply *reply = PROTO_NEW(vx__reply, Vx__Reply);
+	struct ask *ask = relay->ask;
+	const uint8_t *txid = ask->request->txid.data;
+
+	proto_string_set(&reply->outcome,
+			 relay->sent_ms != 0 ? outcome_since(configd, txid, relay->sent_ms) : "aborted");
+	if (strcmp(reply->outcome, "aborted") == 0 && !relay_is_question(ask->request)) {
+		message_add(reply, ask->request->tool, MSG_WITHDRAWN);
+		request_remember(configd, txid, reply);
+	} else {
+		outcome_explain(ask->request, reply->outcome, "", reply);
+	}
+	relay_free(configd, relay);
+	ask_answer(ask, reply);
+}
+
+/* It is a query for the outcome as well, so that a master of any release says whether it has the request. */
+static void relay_send_withdrawal(struct configd *configd, struct relay *relay)
+{
+	const Vx__Request *request = relay->ask->request;
+	Vx__Request query = request_of_verb(VERB_vxdctl_outcome);
+	Vx__CmdMsg msg = VX__CMD_MSG__INIT;
+	char txid[ID_TEXT], *operand = txid;
+
+	if (!configd->cluster.open || cview_is_master(&configd->cluster)) {
+		return; /* R17: the next view sends it */
+	}
+	id_text(request->txid.data, ID_BYTES, txid);
+	query.n_operand = 1;
+	query.operand = &operand;
+	msg.cookie = relay->withdrawal_cookie = relay_new_cookie(configd);
+	msg.request = &query;
+	msg.withdrawn_txid = request->txid;
+	clust_send_command(configd->clust, configd->cluster.view->master, &msg);
+}
+
+void relay_send_withdrawals(struct configd *configd)
+{
+	struct relay *relay, *after;
+
+	for (relay = TAILQ_FIRST(&configd->server->relays); relay != NULL; relay = after) {
+		after = TAILQ_NEXT(relay, next);
+		if (!relay_is_withdrawn(relay)) {
+			continue;
+		}
+		if (relay->sent_ms == 0 || relay_is_question(relay->ask->request)) {
+			relay_drop(configd, relay);
+		} else {
+			relay_send_withdrawal(configd, relay);
+		}
+	}
+}
+
+static void relay_on_withdrawal_timer(void *ctx)
+{
+	relay_send_withdrawals(ctx);
+}
+
+void relay_withdraw_soon(struct configd *configd)
+{
+	if (!TAILQ_EMPTY(&configd->server->relays)) {
+		loop_timer_set(configd->loop, &configd->server->withdrawal_timer, 0, relay_on_withdrawal_timer, configd);
+	}
+}
+
+/* A master that still has the request, or has not settled, reports neither an outcome nor a reach. */
+static void relay_on_withdrawal_reply(struct configd *configd, struct relay *relay, const Vx__Reply *reply)
+{
+	if (!reply->progress && (reply->reach_ms != 0 || strcmp(reply->outcome, "aborted") == 0)) {
+		relay_drop(configd, relay);
+	} else if (strcmp(reply->outcome, "committed") == 0) {
+		relay_on_reply(configd, relay->cookie, reply);
+	}
+}
+
+bool relay_has_withdrawn(const struct configd *configd, const Vx__Propose *propose)
+{
+	const struct relay *relay;
+
+	TAILQ_FOREACH(relay, &configd->server->relays, next)
+	{
+		if (relay_is_withdrawn(relay) && share_has(propose, relay->ask->request->txid.data)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+bool relay_awaits_change(const struct configd *configd)
+{
+	const struct relay *relay;
+
+	TAILQ_FOREACH(relay, &configd->server->relays, next)
+	{
+		if (relay->sent_ms != 0 && !relay_is_question(relay->ask->request)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* ---- replies and views ---- */
+
 void relay_on_reply(struct configd *configd, uint64_t cookie, const Vx__Reply *reply)
 {
 	struct relay *relay;
 
 	TAILQ_FOREACH(relay, &configd->server->relays, next)
 	{
+		if (relay->withdrawal_cookie != 0 && relay->withdrawal_cookie == cookie) {
+			relay_on_withdrawal_reply(configd, relay, reply);
+			return;
+		}
 		if (relay->cookie == cookie) {
 			struct ask *ask = relay->ask;
 
@@ -134,6 +260,9 @@ void relay_on_reply(struct configd *configd, uint64_t cookie, const Vx__Reply *r
 			if (relay_is_question(ask->request)) {
 				server_outcome_answer(ask, proto_clone(reply));
 			} else {
+				if (ask->is_withdrawn && strcmp(reply->outcome, "aborted") == 0) {
+					request_remember(configd, ask->request->txid.data, reply);
+				}
 				ask_answer_loaded(ask, proto_clone(reply));
 			}
 			return;
@@ -251,6 +380,14 @@ void relay_settled(struct configd *configd)
 		struct ask *ask = relay->ask;
 
 		after = TAILQ_NEXT(relay, next);
+		if (relay_is_withdrawn(relay)) {
+			if (relay->sent_ms == 0 || cview_is_master(&configd->cluster)) {
+				relay_drop(configd, relay);
+			} else {
+				relay_send_withdrawal(configd, relay);
+			}
+			continue;
+		}
 		/* Those that were sent too: a packet or its answer may have been lost with the view
 		 * before. The master knows by the transaction what it has already, and answers the
 		 * same. */

@@ -22,6 +22,15 @@ void relay_report(struct configd *configd, Vx__IodReport *report, size_t room);
 /* Is a request with that transaction forwarded, or about to be? */
 bool relay_has(const struct configd *configd, const uint8_t *txid);
 
+/* T36: a utility has ended. From the loop, its requests are dropped or withdrawn at the master. */
+void relay_withdraw_soon(struct configd *configd);
+/* Sends the withdrawal of each such request that was forwarded, if the view is open. */
+void relay_send_withdrawals(struct configd *configd);
+/* Returns true if the proposal carries such a request. */
+bool relay_has_withdrawn(const struct configd *configd, const Vx__Propose *propose);
+/* Returns true if a change was forwarded, and is not answered yet. */
+bool relay_awaits_change(const struct configd *configd);
+
 /* A view's decision is known. */
 void relay_master(struct configd *configd, const Vx__CfgView *view);
 /* ... and was taken over here: what the former master did not answer is answered. */

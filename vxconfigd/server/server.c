@@ -11,6 +11,7 @@
 #include "base/id.h"
 #include "base/ipc/ipc.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/paths.h"
 #include "base/proto.h"
 #include "base/text.h"
@@ -32,6 +33,7 @@ struct caller {
 	TAILQ_ENTRY(caller) next;
 	uint64_t id;
 	struct ipc_peer *peer;
+	LIST_HEAD(, ask) asks; /* that are not answered yet */
 };
 
 static server_answer *const server_table[VERB_COUNT] = {
@@ -103,6 +105,9 @@ static void ask_log(const struct ask *ask, const Vx__Reply *reply)
 
 static void ask_free(struct ask *ask)
 {
+	if (ask->caller != 0 && !ask->is_withdrawn) {
+		LIST_REMOVE(ask, of_caller);
+	}
 	ask_wait_end(ask);
 	proto_free(ask->request);
 	free(ask);
@@ -162,6 +167,15 @@ void ask_answer(struct ask *ask, Vx__Reply *reply)
 void ask_progress(struct ask *ask, const Vx__Reply *reply)
 {
 	ask_send(ask, reply);
+}
+
+bool ask_stops(const struct ask *ask, Vx__Reply *reply)
+{
+	if (!ask->is_withdrawn || LIFE_MUTANT(T36_DISK)) {
+		return false;
+	}
+	message_add(reply, ask->request->tool, MSG_WITHDRAWN);
+	return true;
 }
 
 void ask_answer_loaded(struct ask *ask, Vx__Reply *reply)
@@ -434,6 +448,7 @@ static void server_on_message(void *ctx, struct ipc_peer *peer, const Vx__Ipc *m
 	}
 	ask = ask_new(route_request(server->configd, msg->request), msg->request, msg->cookie);
 	ask->caller = caller->id;
+	LIST_INSERT_HEAD(&caller->asks, ask, of_caller);
 	ask_wait_begin(ask);
 	ask->request->uid = ipc_peer_uid(peer);
 	ask->request->pid = (uint32_t)ipc_peer_pid(peer);
@@ -450,6 +465,9 @@ static void server_on_forwarded(struct configd *configd, uint32_t from, const Vx
 
 	if (!server_request_is_sane(request)) {
 		return;
+	}
+	if (msg->withdrawn_txid.len == ID_BYTES && !LIFE_MUTANT(T36_FORWARDED)) {
+		request_withdraw(configd, msg->withdrawn_txid.data);
 	}
 	ask = ask_new(configd, request, msg->cookie);
 	ask->nodeid = from;
@@ -485,6 +503,12 @@ void server_on_command(struct configd *configd, uint32_t from, const Vx__CmdMsg 
 	}
 }
 
+bool server_has_withdrawn(struct group *group)
+{
+	return !LIFE_MUTANT(T36_VOTE) &&
+	       (request_has_withdrawn(group) || relay_has_withdrawn(group->configd, group->pending.propose));
+}
+
 /* ---- the service ---- */
 
 static void server_on_opened(void *ctx, struct ipc_peer *peer)
@@ -497,13 +521,23 @@ static void server_on_opened(void *ctx, struct ipc_peer *peer)
 	ipc_peer_user_set(peer, caller);
 }
 
-/* What it asked for goes on; nobody hears the answer. */
+/* T36. A send that fails calls this too, so it only marks the requests, and they end from the loop. */
 static void server_on_closed(void *ctx, struct ipc_peer *peer)
 {
 	struct server *server = ctx;
 	struct caller *caller = ipc_peer_user(peer);
 
 	if (caller != NULL) {
+		struct ask *ask;
+
+		LIST_FOREACH(ask, &caller->asks, of_caller)
+		{
+			ask->is_withdrawn = true;
+			if (!LIFE_MUTANT(T36_QUEUE)) {
+				request_withdraw(ask->configd, ask->request->txid.data);
+			}
+			relay_withdraw_soon(ask->configd);
+		}
 		TAILQ_REMOVE(&server->callers, caller, next);
 		free(caller);
 		ipc_peer_user_set(peer, NULL);
@@ -540,6 +574,7 @@ void server_destroy(struct server *server)
 {
 	if (server != NULL) {
 		ipc_server_destroy(server->ipc);
+		loop_timer_cancel(&server->withdrawal_timer);
 		free(server);
 	}
 }

@@ -21,6 +21,8 @@ struct ask {
 	void (*answered)(void *ctx, const Vx__Reply *reply); /* ... or vxconfigd itself */
 	void *answered_ctx;
 	bool changes;		 /* it was typed here, and is no question */
+	bool is_withdrawn;	 /* its utility has ended (T36) */
+	LIST_ENTRY(ask) of_caller; /* while that utility is connected */
 	Vx__Reply *reply;	 /* of an answer that waits for vxiod ... */
 	uint64_t load_serial;	 /* ... until it has loaded what it was told up to then */
 	struct loop_timer timer; /* of a change of vxconfigd's own that is tried again */
@@ -40,6 +42,11 @@ void ask_answer(struct ask *ask, Vx__Reply *reply);
 /* The same, once this node's vxiod has loaded what it was told so far: what was made can be used. */
 void ask_answer_loaded(struct ask *ask, Vx__Reply *reply);
 void ask_progress(struct ask *ask, const Vx__Reply *reply);
+/*
+ * T36: a command that writes without a transaction calls this after each wait. Returns true, and
+ * says so in reply, if the utility has ended.
+ */
+bool ask_stops(const struct ask *ask, Vx__Reply *reply);
 /* From now on, until the end, what it waits for is told (server_wait.c). */
 void ask_wait_begin(struct ask *ask);
 void ask_wait_end(struct ask *ask);
@@ -62,6 +69,8 @@ void server_paths_internal(struct configd *configd,
 			   void (*answered)(void *ctx, const Vx__Reply *reply), void *ctx);
 /* Makes the other members scan their disks, and does not wait for them. */
 void server_scan_others(struct configd *configd);
+/* T36: returns true if this node knows that a request of the pending proposal is withdrawn. */
+bool server_has_withdrawn(struct group *group);
 /* vxiod has answered a load. */
 void server_on_loaded(struct configd *configd);
 /* Port u: a request or an answer. */

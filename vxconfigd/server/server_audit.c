@@ -11,6 +11,7 @@
 #include "base/id.h"
 #include "base/proto.h"
 #include "vxconfigd/api/author.h"
+#include "vxconfigd/api/messages.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/request/request_queue.h"
@@ -26,6 +27,9 @@ static bool audit_is_told(const struct ask *ask, const Vx__Reply *reply)
 
 static const char *audit_outcome(const Vx__Reply *reply)
 {
+	if (reply->n_message > 0 && reply->message[0]->number == MSG_WITHDRAWN) {
+		return "aborted";
+	}
 	return reply->outcome[0] != '\0' ? reply->outcome : reply->exit_code == 0 ? "done" : "failed";
 }
 

@@ -143,7 +143,9 @@ static void clear_on_watched(void *ctx, bool is_alive)
 	const struct disk_label *label = &job->release.label;
 	char why[2 * VX_REASON_MAX];
 
-	if (is_alive) {
+	if (ask_stops(job->ask, job->reply)) {
+		device_end(job);
+	} else if (is_alive) {
 		snprintf(why, sizeof(why),
 			 "its owner is alive and uses disk group %s; deport the group there",
 			 label->group);
@@ -307,7 +309,7 @@ static void device_export(struct device_job *job, const struct disk *device)
 
 static void device_next(struct device_job *job)
 {
-	if (job->index == job->ask->request->n_operand) {
+	if (job->index == job->ask->request->n_operand || ask_stops(job->ask, job->reply)) {
 		device_end(job);
 		return;
 	}

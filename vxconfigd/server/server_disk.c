@@ -312,6 +312,10 @@ static void disk_setup_next(struct disk_setup_job *job)
 		disk_setup_end(job);
 		return;
 	}
+	if (ask_stops(job->ask, job->reply)) {
+		disk_setup_end(job);
+		return;
+	}
 	if (disk_setup_waits(job, request->operand[job->index])) {
 		return;
 	}

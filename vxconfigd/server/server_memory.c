@@ -146,7 +146,7 @@ static void forget_on_scanned(void *ctx)
 	Vx__Reply *reply = ask_reply_new();
 	struct memory_group known;
 
-	if (forget_find(ask, reply, &known) == 0 && forget_may(ask, reply, &known) == 0) {
+	if (!ask_stops(ask, reply) && forget_find(ask, reply, &known) == 0 && forget_may(ask, reply, &known) == 0) {
 		if (!request_flags(ask->request).dry_run) {
 			proto_free(reply);
 			forget_log(ask, &known);

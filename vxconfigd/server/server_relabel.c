@@ -343,8 +343,12 @@ static void relabel_write(struct relabel *job)
 		.dry_run = request_flags(job->ask->request).dry_run,
 	};
 
-	if (restore.device == NULL || disk_restore_proof(job->configd->disks, item->label.diskid,
-							 restore.device) == RESTORE_OTHER) {
+	if (ask_stops(job->ask, job->reply)) {
+		job->next = job->count;
+		relabel_next(job);
+	} else if (restore.device == NULL ||
+		   disk_restore_proof(job->configd->disks, item->label.diskid, restore.device) ==
+			   RESTORE_OTHER) {
 		relabel_on_restored(job, -VX_E_NODISK, "has changed meanwhile");
 	} else if (gone_is_reached(job->paths, item->label.diskid)) {
 		relabel_on_restored(

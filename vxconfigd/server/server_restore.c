@@ -299,7 +299,7 @@ static void restore_begin(void *ctx, bool owner_is_alive)
 	struct configd *configd = restore->ask->configd;
 	struct memory_group known;
 
-	if (restore_check_node(restore) == 0) {
+	if (!ask_stops(restore->ask, restore->reply) && restore_check_node(restore) == 0) {
 		restore_match_all(restore);
 	}
 	if (owner_is_alive && restore->reply->exit_code == 0) {

@@ -28,12 +28,16 @@ static const struct disk *udid_find_clone(struct ask *ask)
 	const struct disk *clone = disk_by_device(disks, name);
 	const struct disk *used =
 		clone != NULL ? disk_by_id(disks, clone->read_label.diskid) : NULL;
-	Vx__Reply *reply;
+	Vx__Reply *reply = ask_reply_new();
 
+	if (ask_stops(ask, reply)) {
+		ask_answer(ask, reply);
+		return NULL;
+	}
 	if (clone != NULL && clone->error == -VX_E_COPY && used == NULL) {
+		proto_free(reply);
 		return clone;
 	}
-	reply = ask_reply_new();
 	if (clone == NULL) {
 		message_add(reply, tool, MSG_DISK_UNKNOWN, name, server_node_name(ask->configd));
 	} else if (clone->error == -VX_E_COPY) {

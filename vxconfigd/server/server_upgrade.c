@@ -93,6 +93,10 @@ static void upgrade_look(void *ctx)
 		upgrade_end(ask, done ? NULL : reason);
 		return;
 	}
+	if (ask->is_withdrawn) { /* T36 */
+		upgrade_end(ask, "the utility has ended");
+		return;
+	}
 	if (cview_is_settled(cluster) && ask->asked_epoch != cluster->view->epoch) {
 		ask->asked_epoch = cluster->view->epoch;
 		clust_ask_upgrade(ask->configd->clust);

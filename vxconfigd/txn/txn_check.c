@@ -51,8 +51,25 @@ static void txn_check_no(struct txn_check *check, int error, const char *format,
 
 static void txn_check_freeze(struct txn_check *check);
 
+/* T36: this is asked last, because the other checks may wait for disks. A move has begun with its first step. */
+static void txn_check_withdrawal(struct txn_check *check)
+{
+	struct group *group = txn_job_group(&check->job);
+	const Vx__GroupMoveStep *step = group != NULL ? group->pending.propose->step : NULL;
+
+	if (step != NULL && step->action != VX__GROUP_MOVE_ACTION__DO_STOP) {
+		return;
+	}
+	if (group != NULL && group->configd->ops->txn_is_withdrawn(group)) {
+		txn_check_no(check, -VX_E_REFUSED, "the utility of a request has ended");
+	}
+}
+
 static void txn_check_answered(struct txn_check *check)
 {
+	if (check->waiting == 1) {
+		txn_check_withdrawal(check);
+	}
 	if (check->waiting == 1 && check->freezes && check->error == 0) {
 		txn_check_freeze(check);
 	}

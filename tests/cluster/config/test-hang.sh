@@ -74,8 +74,9 @@ type_on "$slave" "vxassist -g $GROUP make v2 10m"
 wait_for 20 "another one waits as well" said "V-80-1-1069 waits for vxconfigd of node $master"
 check "vxconfigd of $master goes on" lab cont "$master" vxconfigd
 wait_for 20 "the second change succeeds" ended_with 0
-wait_for 20 "the first one was not cancelled, as it was said" outcome_is "$slave" "$txid" committed
-check "both volumes are there" on "$slave" vxprint -g "$GROUP" v1 v2
+wait_for 20 "the first one was withdrawn, as it was said (T36)" outcome_is "$slave" "$txid" aborted
+check "its volume is not there" vol_missing "$slave" v1
+check "the second volume is" on "$slave" vxprint -g "$GROUP" v2
 
 for n in $NODES; do
 	check "node $n tells who made the second one" output_has "^[0-9: -]+ $GROUP +committed $slave +root +[0-9]+ vxassist -g $GROUP make v2 10m$" \
@@ -112,7 +113,8 @@ within 30 "a question ends by itself" ended_with 4
 check "... and says why" said "ERROR V-80-1-1127 vxconfigd of this node does not accept the connection: it hangs or was paused"
 check "vxconfigd of $slave goes on" lab cont "$slave" vxconfigd
 check "vxconfigd of $master goes on" lab cont "$master" vxconfigd
-wait_for 20 "the change that was under way came about" outcome_is "$slave" "$txid" committed
+wait_for 20 "the change that had not begun was withdrawn" outcome_is "$slave" "$txid" aborted
+check "... so its volume is not there" vol_missing "$slave" v4
 check "what was not asked did not" vol_missing "$slave" v5
 
 echo "# a slave's vxconfigd hangs when the cluster changes"

@@ -376,6 +376,26 @@ START_TEST(test_interrupted)
 }
 END_TEST
 
+static pid_t hangup_target;
+
+static void answer_after_hangup(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned int count)
+{
+	kill(hangup_target, SIGHUP);
+	answer_done(peer, msg, count);
+}
+
+/* T36: under nohup a hangup must not end the utility, which would withdraw its request. */
+START_TEST(test_ignored_signal)
+{
+	void (*before)(int) = signal(SIGHUP, SIG_IGN);
+
+	hangup_target = getpid();
+	type(vxassist_run, answer_after_hangup, "vxassist -g data -b make vol1 1g");
+	signal(SIGHUP, before);
+	ck_assert_msg(result.exit_code == 0, "%s", result.err);
+}
+END_TEST
+
 /* Before the connection is taken nothing was asked, and that is what is said. */
 START_TEST(test_interrupted_early)
 {
@@ -449,6 +469,7 @@ int main(void)
 	tcase_add_test(tcase, test_no_answer);
 	tcase_add_test(tcase, test_not_a_reply);
 	tcase_add_test(tcase, test_interrupted);
+	tcase_add_test(tcase, test_ignored_signal);
 	tcase_add_test(tcase, test_interrupted_early);
 	tcase_add_test(tcase, test_waits);
 	tcase_add_test(tcase, test_no_access);

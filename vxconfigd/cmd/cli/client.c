@@ -46,10 +46,17 @@ void client_init(struct client *client, FILE *err)
  * can still be told. The signal stays blocked until client_signals_restore(). */
 static void client_signals_hold(sigset_t *held, sigset_t *before)
 {
+	static const int numbers[] = { SIGINT, SIGTERM, SIGHUP };
+
 	sigemptyset(held);
-	sigaddset(held, SIGINT);
-	sigaddset(held, SIGTERM);
-	sigaddset(held, SIGHUP);
+	for (size_t i = 0; i < VX_COUNT_OF(numbers); i++) {
+		struct sigaction action;
+
+		/* A blocked signal is queued even if it is ignored, as under nohup, and would withdraw the request. */
+		if (sigaction(numbers[i], NULL, &action) != 0 || action.sa_handler != SIG_IGN) {
+			sigaddset(held, numbers[i]);
+		}
+	}
 	sigprocmask(SIG_BLOCK, held, before);
 }
 

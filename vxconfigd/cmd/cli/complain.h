@@ -41,7 +41,7 @@
 	X(UNKNOWN, 1108, ERROR, LOST, \
 	  "the outcome is not known: it may or may not take effect; ask again: vxdctl outcome %s") \
 	X(INTERRUPTED, 1109, WARNING, LOST, \
-	  "interrupted; the request was not cancelled: vxdctl outcome %s shows how it ended") \
+	  "interrupted; the request is withdrawn unless it has begun: vxdctl outcome %s shows how it ended") \
 	X(NO_MEANING, 1110, ERROR, PROTO, "vxconfigd's answer was not understood: %s") \
 	X(OPTION_UNKNOWN, 1111, ERROR, USAGE, "%s: unknown option (%s --help lists them)") \
 	X(OPTION_NO_ARGUMENT, 1112, ERROR, USAGE, "option %s needs an argument") \
