@@ -414,7 +414,9 @@ static void request_explain(struct request *req, int error, uint32_t node, const
 	const char *tool = req->request->tool, *group = request_group_name(req);
 	const char *name = node != 0 ? cview_name(&req->configd->cluster, node) : "";
 
-	if (error == -VX_E_NOPEER) {
+	if (error == -VX_E_REFUSED && req->is_withdrawn) {
+		request_say(req, WITHDRAWN);
+	} else if (error == -VX_E_NOPEER) {
 		message_add(req->reply, tool, MSG_PEER_MISSING, group, name);
 	} else if (error == -VX_E_ABORTED) {
 		message_add(req->reply, tool, MSG_NODE_LEFT, group, reason);
@@ -436,10 +438,6 @@ static void request_end_one(struct request *req, int error, uint32_t node, const
 {
 	char who[VX_REASON_MAX];
 
-	if (error != 0 && error != -VX_E_LOST && req->is_withdrawn) {
-		request_end_withdrawn(req);
-		return;
-	}
 	if (error != 0) {
 		request_explain(req, error, node, reason);
 		log_notice("dg=%s change not completed: %s: %s%s%s", request_group_name(req),

@@ -50,7 +50,7 @@ listens_for_data() {	# listens_for_data [NUMBER]: node a listens on that link, o
 }
 
 power_cycle() {
-	check "node a loses power" lab crash a
+	inject "node a loses power" lab crash a
 	check "... and boots" lab boot a
 	serves a
 }
@@ -102,7 +102,7 @@ power_cycle
 echo "# two nodes"
 NODES='a b'
 check "node b is added to the node list" list_add
-check "... and boots" eval 'lab crash b && lab boot b'
+inject_now "... and boots" eval 'lab crash b && lab boot b'
 serves b
 check "it exports a disk" disks_set_up b1
 wait_for 30 "... which joins the group" on a vxdg -g data adddisk b1=b_b1
@@ -116,9 +116,9 @@ check "the disk of b leaves the group" on a sh -ec "vxassist -g data remove mirr
 	vxassist -g data remove log vol1 '!b1'; vxdg -g data rmdisk b1"
 check "node b goes to standby" set_standby a b on
 wait_for 90 "... and its daemons end" not on b pgrep -x 'vxiod|vxconfigd|vxclustd'
-check "it stops Pacemaker" lab kill b pacemakerd TERM
+inject "it stops Pacemaker" lab kill b pacemakerd TERM
 wait_for 60 "... in order" not on b pgrep -x pacemakerd
-check "it is switched off" lab crash b
+inject_now "it is switched off" lab crash b
 NODES=a
 check "it is removed from the node list" list_remove
 wait_for 30 "... and from Pacemaker" on a crm_node -R b --force

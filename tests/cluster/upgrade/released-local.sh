@@ -46,6 +46,24 @@ upgrade() {
 	stampers_write $NODES
 }
 
+# T36: the released master does not know withdrawals, and proposes the request. The vote of the new node stops it.
+withdrawal_holds() {	# withdrawal_holds NODE: it runs the new program, and the master does not
+	local master utility txid
+
+	master=$(master_node)
+	check "the master runs the released program" runs_build "$OLD_BUILD" "$master"
+	inject_now "its vxconfigd stands still" lab pause "$master" vxconfigd
+	on "$1" vxassist -g data make withdrawn 1m >"$WORK/said" 2>&1 &
+	utility=$!
+	wait_for 20 "a command on $1 waits for it" grep -q 'waits for vxconfigd of node' "$WORK/said"
+	inject_now "... and is interrupted" lab kill "$1" vxassist INT
+	wait "$utility" || true
+	txid=$(grep -oE '[0-9a-f]{32}' "$WORK/said")
+	check "the master goes on" lab cont "$master" vxconfigd
+	wait_for 30 "the request is aborted" output_has '^aborted$' on "$1" vxdctl outcome "$txid"
+	check "... and its volume is not there" vol_missing "$1" withdrawn
+}
+
 released_need
 lab_start 3 --pacemaker --local-disks 1 --size 192 --encrypt
 story_need group
@@ -67,6 +85,7 @@ stampers_write $NODES
 # As docs/local-disks.md allows, the next node does not wait for the mirrors of the last one.
 upgrade b
 protocol_stays b
+withdrawal_holds b
 upgrade a
 wait_for 60 "a new node becomes the master" on b vxclustadm setmaster b
 if [ "$OLD_PROTOCOL" -lt 27 ]; then
