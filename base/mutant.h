@@ -513,6 +513,18 @@
 	X(D39_FREE, "a group takes back a disk that the other side of a fork has removed") \
 	X(T22_FREE, "a disk without a group has no lock that could stop an import") \
 	X(D48_RETRY, "the master tries again to enable a group whose disks refused writes") \
+	X(V211_FROZEN, "a suspended volume is flushed") \
+	X(V211_IDLE, "an idle mirror without a log is flushed") \
+	X(V212_READ, "a plex on which a write has failed is not read") \
+	X(V212_WINDOW, "no resync copies from such a plex") \
+	X(V213_REPORT, "no plex is detached for a connection of an earlier view") \
+	X(V213_RETRY, "what has failed for such a connection runs again in the next view") \
+	X(V58_WATCH, "a disk that fails and returns while the view is closed is detached") \
+	X(R40_PAUSE, "a node that wakes from a pause starts no write") \
+	X(R40_CLOSED, "such a node gets no new lease in a closed view") \
+	X(V214_VOTE, "a cache that no node can write loses a mirror, and no snapshot") \
+	X(V214_LINK, "a snapshot waits for the data link to its cache") \
+	X(V214_ORIGIN, "a snapshot waits while only a node without the origin reaches its cache") \
 	X(V184_FREED, "no node writes to the log of a volume that has been removed") \
 	X(V184_LEAVER, "the space of a log is not freed while a node is closing its volume") \
 	X(V184_VOTED, "a node that has voted for freeing a log does not begin to close its volume") \

@@ -95,6 +95,8 @@
 #define VX_COVERAGE_MS 13000	/* vxclustadm coverage: above VX_DISK_ANSWER_MS, below VX_VOTE_MS */
 #define VX_SAFETY_MS 20000	/* + S: vxiod kills a vxclustd that has not answered for so long (R29) */
 #define VX_SAFETY_TICK_MS 5000
+#define VX_MEMBER_PROBE_MS 1000 /* R40: the least time between two rounds of probes through Corosync */
+#define VX_MEMBER_SLACK_MS 2000 /* ... and what a new ring may take after the stall */
 #define VX_FENCED_DRAIN_MS 500	/* a node that is fenced and runs on resets itself if its writes last longer */
 #define VX_ATTRIBUTES_AGAIN_MS 2000 /* after a restart of Pacemaker the node attributes are set again, */
 #define VX_ATTRIBUTES_AGAIN_MAX_MS 128000 /* ... twice as late each time, up to this */
@@ -186,6 +188,7 @@
 #define VX_PARK_MS 60000	 /* a write waits for its plex's detach: > VX_VOTE_MS + VX_ACK_MS; + S */
 #define VX_POOL_WAIT_MS 60000	 /* V62: a mirror or a snapshot waits for space in a full pool */
 #define VX_LOCAL_MS 5000	 /* writes fail here since one plex did, and on no other node; then one tries again */
+#define VX_DISTRUST_MS 10000	 /* V212: a plex that has failed a write and is not detached is read again */
 #define VX_OUTAGE_LOOK_MS 1000	 /* between two questions to all nodes: are the disks away? */
 #define VX_OUTAGE_KNOWN_MS 3000	 /* after a yes nothing is tried: > VX_OUTAGE_LOOK_MS + VX_DRL_TICK_MS */
 #define VX_OUTAGE_DOUBT_MS 5000	 /* a request that failed waits for the first yes */

@@ -148,6 +148,7 @@ static void fx_install(struct node *node, const struct view *view)
 		log_notice("view=%llx node=%s left: %s", (unsigned long long)view->epoch,
 			   node_name(node, view->leaver[i].nodeid), how[view->leaver[i].how]);
 	}
+	node_lease_on_view(node);
 	node_client_view(node);
 	node_port_announce(node);
 }

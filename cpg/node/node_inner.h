@@ -23,6 +23,7 @@
 #include "cpg/node/round.h"
 #include "cpg/node/store.h"
 #include "cpg/node/timeline.h"
+#include "cpg/membership/member_lease.h"
 #include "cpg/membership/view.h"
 
 #define NODE_WORKS (16 + VX_NODES_MAX) /* of them ADMIT: one for each joiner (R22) */
@@ -108,6 +109,12 @@ struct node_fencer_sync {
 	struct loop_timer timer;
 };
 
+struct node_lease {
+	struct member_lease core;
+	uint64_t serial; /* of the last probe */
+	struct loop_timer timer;
+};
+
 /* This node was fenced by SCSI-3 reservations, or may have been (R27). */
 struct node_fenced {
 	bool draining; /* it aborts, and its writes are not known to have ended */
@@ -182,6 +189,7 @@ struct node {
 	uint64_t serial; /* of packets */
 	struct fence *fence;
 	struct node_fencer_sync fencer_sync;
+	struct node_lease lease;
 	struct node_fenced fenced;
 	struct node_uncovered uncovered;
 	struct pacemaker *pacemaker;
@@ -266,6 +274,11 @@ void node_fencer_sync_begin(struct node *node, uint64_t token);
 void node_fencer_sync_delivered(struct node *node, uint64_t serial);
 /* True if the reply to that query must not count. */
 bool node_fencer_sync_stalled(const struct node *node, uint64_t token);
+
+/* node_lease.c (R40) */
+void node_lease_on_view(struct node *node);
+void node_lease_delivered(struct node *node, uint64_t serial); /* a packet of this node */
+void node_lease_end(struct node *node);
 
 /* node_fenced.c (R27). Both do nothing unless a fenced node can run on. */
 /* The node aborts, and may be fenced. It resets itself if its writes do not end soon. */

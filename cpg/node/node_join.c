@@ -43,6 +43,7 @@ static void node_on_packet(void *ctx, uint32_t from, uint32_t pid, const void *d
 	}
 	if (from == node->info.self && pid == (uint32_t)getpid()) {
 		node_fencer_sync_delivered(node, msg->serial);
+		node_lease_delivered(node, msg->serial);
 	}
 	if (msg->body_case == VX__CPG__BODY_PORT_STATE ||
 	    msg->body_case == VX__CPG__BODY_PORT_DATA) {
@@ -142,6 +143,7 @@ void node_corosync_close(struct node *node)
 	corosync_cfg_destroy(node->cfg); /* last: it lets a shutdown of Corosync go on (R25) */
 	loop_timer_cancel(&node->shutdown_timer);
 	loop_timer_cancel(&node->fencer_sync.timer);
+	node_lease_end(node);
 	node->cfg = NULL;
 	node->cpg = NULL;
 	node->quorum = NULL;

@@ -9,6 +9,7 @@
  * Reading DIRECTORY/control lists the faults. Each write to it is one command:
  *
  *	slow NODE MS		delays each request of NODE; 0 also ends the delays under way
+ *	cut NODE 1|0		fails the flushes of NODE, which its loop devices cannot; ends that
  *	bad SECTOR COUNT	makes sectors of 512 bytes unreadable until they are written
  *	holes HOW MS		"work", "fail" or "lie" (success, but the data stays), each after MS
  *	full			refuses writes that need new space
@@ -59,6 +60,7 @@ struct array {
 	int node_count;
 	struct undo *undo; /* NULL: it has no volatile cache */
 	atomic_long delay_ms[NODES_MAX];
+	atomic_bool is_cut[NODES_MAX];
 	_Atomic enum holes holes;
 	atomic_long hole_ms;
 	atomic_bool is_full;
@@ -202,6 +204,8 @@ static int control_write(struct array *array, const char *data, size_t size)
 
 	if (node >= 0 && strcmp(verb, "slow") == 0) {
 		atomic_store(&array->delay_ms[node], strtol(second, NULL, 10));
+	} else if (node >= 0 && strcmp(verb, "cut") == 0) {
+		array->is_cut[node] = strcmp(second, "1") == 0;
 	} else if (words == 3 && strcmp(verb, "bad") == 0) {
 		off_t start = strtoll(first, NULL, 10) * SECTOR_BYTES;
 
@@ -358,9 +362,11 @@ static int array_fsync(const char *path, int only_data, struct fuse_file_info *f
 {
 	(void)path;
 	(void)only_data;
-	(void)file;
 	if (array_get()->undo == NULL) {
 		return -ENOSYS;
+	}
+	if (file->fh != CONTROL && array_get()->is_cut[file->fh]) {
+		return -EIO;
 	}
 	undo_forget(array_get()->undo);
 	return 0;

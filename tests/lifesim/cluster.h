@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The models of Corosync and Pacemaker. One host can be isolated; vxsim plays all partitions. */
+/* The models of Corosync and Pacemaker. One host or all can be isolated; vxsim plays all
+ * partitions. */
 #ifndef VX_TESTS_LIFESIM_CLUSTER_H
 #define VX_TESTS_LIFESIM_CLUSTER_H
 
@@ -12,7 +13,12 @@ void corosync_on_power(const struct host *host);
 void corosync_drop(const struct process *process);
 /* The host gets a ring of its own, until it loses its power or is reunited. It keeps its disks. */
 void corosync_isolate(struct host *host);
+/* Each host gets a ring of its own, and none is fenced. */
+void corosync_partition(void);
 void corosync_reunite(void);
+/* The host is isolated, and learns that only a stall after corosync_wake(). */
+void corosync_pause(struct host *host);
+void corosync_wake(void);
 bool corosync_is_isolated(const struct host *host);
 
 /* ---- pacemaker.c ---- */

@@ -37,6 +37,7 @@ struct item {
 
 /* What one member is told. */
 struct notice {
+	STAILQ_ENTRY(notice) link;
 	struct corosync_cpg *cpg;
 	const struct item *packet;
 	struct view_node member[HOSTS_MAX], left[HOSTS_MAX];
@@ -52,11 +53,16 @@ static struct {
 	unsigned int boots[HOSTS_MAX]; /* of each host in the ring; 0: it is not in it */
 	bool forming;		       /* A host was lost, and nothing is delivered. */
 	struct host *isolated;	       /* by the network; NULL: none is */
-	bool is_apart[HOSTS_MAX];      /* The host has a ring of its own. */
+	bool is_partitioned;	       /* All hosts are isolated. */
+	unsigned int
+		is_apart[HOSTS_MAX]; /* Hosts with the same number share a ring; 0: the main one. */
+	struct host *unaware;	     /* It was paused, and has not noticed its isolation. */
+	STAILQ_HEAD(, notice) unnoticed;
 	STAILQ_HEAD(, item) waiting;
 	struct corosync_cpg *member[HOSTS_MAX];
 	struct corosync_quorum *quorum[HOSTS_MAX];
-} ring = { .waiting = STAILQ_HEAD_INITIALIZER(ring.waiting) };
+} ring = { .waiting = STAILQ_HEAD_INITIALIZER(ring.waiting),
+	   .unnoticed = STAILQ_HEAD_INITIALIZER(ring.unnoticed) };
 
 /* ---- notices ---- */
 
@@ -119,6 +125,10 @@ static void notice_send(struct corosync_cpg *cpg, const struct notice *notice)
 
 	*copy = *notice;
 	copy->cpg = cpg;
+	if (cpg->process->host == ring.unaware) {
+		STAILQ_INSERT_TAIL(&ring.unnoticed, copy, link);
+		return;
+	}
 	cpg->last_us = at_us > cpg->last_us ? at_us : cpg->last_us;
 	world_later(cpg->last_us - world.now_us, cpg->process, notice_deliver, copy);
 }
@@ -233,7 +243,7 @@ static void ring_form(void *ctx)
 			ring.member[i] = NULL;
 		}
 		ring.boots[i] = host->up ? host->boots : 0;
-		ring.is_apart[i] = host == ring.isolated;
+		ring.is_apart[i] = corosync_is_isolated(host) ? i + 1 : 0;
 	}
 	for (unsigned int i = 0; i < world.host_count; i++) {
 		if (ring.member[i] != NULL) {
@@ -249,7 +259,7 @@ static void ring_form(void *ctx)
 		}
 	}
 	for (unsigned int i = 0; i < world.host_count; i++) {
-		if (ring.quorum[i] != NULL) {
+		if (ring.quorum[i] != NULL && ring.unaware != &world.host[i]) {
 			world_later(world_delay(100, 5 * MS), ring.quorum[i]->process,
 				    quorum_deliver, ring.quorum[i]);
 		}
@@ -295,12 +305,49 @@ void corosync_reunite(void)
 	}
 	world_trace("FAULT no host is isolated any more");
 	ring.isolated = NULL;
+	ring.is_partitioned = false;
 	ring_change(false);
 }
 
 bool corosync_is_isolated(const struct host *host)
 {
-	return host == ring.isolated;
+	return host == ring.isolated || ring.is_partitioned;
+}
+
+void corosync_partition(void)
+{
+	world_trace("FAULT all hosts are isolated");
+	ring.is_partitioned = true;
+	ring_change(true);
+}
+
+void corosync_pause(struct host *host)
+{
+	ring.unaware = host;
+	corosync_isolate(host);
+}
+
+static void ring_tell_unaware(void *ctx)
+{
+	struct corosync_quorum *quorum = ring.quorum[ring.unaware->index];
+
+	(void)ctx;
+	ring.unaware = NULL;
+	while (!STAILQ_EMPTY(&ring.unnoticed)) {
+		struct notice *notice = STAILQ_FIRST(&ring.unnoticed);
+
+		STAILQ_REMOVE_HEAD(&ring.unnoticed, link);
+		notice_send(notice->cpg, notice);
+		free(notice);
+	}
+	if (quorum != NULL) {
+		world_later(world_delay(100, 5 * MS), quorum->process, quorum_deliver, quorum);
+	}
+}
+
+void corosync_wake(void)
+{
+	world_later(TOKEN_US + random_below(FOR_DELAYS, TOKEN_US), NULL, ring_tell_unaware, NULL);
 }
 
 void corosync_drop(const struct process *process)

@@ -8,6 +8,7 @@
 #include <sys/param.h>
 
 #include "base/limits.h"
+#include "tests/lifesim/damage.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/journal.h"
 #include "tests/lifesim/local.h"
@@ -442,6 +443,23 @@ static void fault_rollback(const struct step *step, struct san_disk *disk)
 	faults_roll_back(disk);
 }
 
+void faults_lose_cache(struct san_disk *disk)
+{
+	const unsigned int mask = 1u << (disk - san.disk);
+
+	world_trace("FAULT %s loses its cache", disk->name);
+	write_cache_lose(disk);
+	sites_lose_cache((unsigned int)(disk - san.disk));
+	for (size_t i = 0; i < model.count; i++) {
+		struct model_volume *volume = model.volume[i];
+
+		if (volume->present && (damage_takes_plexes(volume->records, volume->vol, mask) ||
+					damage_takes_store(volume->records, volume->vol, mask))) {
+			model_lose_unflushed(volume, NULL);
+		}
+	}
+}
+
 /* No volume manager can notice the loss of a cache under a host that goes on. */
 static void fault_caches(void)
 {
@@ -584,6 +602,15 @@ void faults_play_save(const struct step *step)
 	for (unsigned int i = 0; i < san.disk_count; i++) {
 		if (selects(step->disks, i)) {
 			faults_save_disk(&san.disk[i]);
+		}
+	}
+}
+
+void faults_play_lose_cache(const struct step *step)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if (selects(step->disks, i)) {
+			faults_lose_cache(&san.disk[i]);
 		}
 	}
 }

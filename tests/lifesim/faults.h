@@ -94,6 +94,8 @@ struct san_disk;
 
 /* The disk is away for all hosts, from now on. */
 void faults_cut_disk(const struct san_disk *disk, uint64_t duration_us);
+/* The disk loses half of the blocks that were not flushed. */
+void faults_lose_cache(struct san_disk *disk);
 /* Keeps the content of the disk; gives it back; inverts one byte. */
 void faults_save_disk(const struct san_disk *disk);
 void faults_roll_back(struct san_disk *disk);

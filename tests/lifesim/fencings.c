@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/limits.h"
 #include "tests/lifesim/admin.h"
@@ -18,10 +19,18 @@
 #include "tests/lifesim/tally.h"
 
 #define VOLUMES_MAX 8
-#define NOTICE_US (3 * SECONDS) /* By then Corosync has reported the loss. */
+#define NOTICE_US (3 * SECONDS)	    /* By then Corosync has reported the loss. */
+#define ARRAY_BOOT_US (6 * SECONDS) /* V211 promises nothing for a shorter outage. */
 #define STABLE_READS 6
 
-enum trouble { TROUBLE_NONE, TROUBLE_DISK, TROUBLE_OUTAGE, TROUBLE_HOST, TROUBLE_COUNT };
+enum trouble {
+	TROUBLE_NONE,
+	TROUBLE_DISK,
+	TROUBLE_ARRAY,
+	TROUBLE_OUTAGE,
+	TROUBLE_HOST,
+	TROUBLE_COUNT
+};
 
 static struct trial {
 	struct model_volume *volume[VOLUMES_MAX]; /* that all hosts could write before the loss */
@@ -46,6 +55,33 @@ void fencings_play_isolate(const struct step *step)
 {
 	note_loss();
 	corosync_isolate(step_host(step));
+}
+
+void fencings_play_partition(const struct step *step)
+{
+	(void)step;
+	note_loss();
+	corosync_partition();
+}
+
+void fencings_play_pause(const struct step *step)
+{
+	struct host *host = step_host(step);
+
+	world_trace("FAULT %s is paused", host->node);
+	note_loss();
+	host->is_paused = true;
+	corosync_pause(host);
+}
+
+void fencings_play_wake(const struct step *step)
+{
+	struct host *host = step_host(step);
+
+	world_trace("FAULT %s wakes", host->node);
+	note_loss();
+	world_wake(host);
+	corosync_wake();
 }
 
 void fencings_play_reunite(const struct step *step)
@@ -274,6 +310,10 @@ static void trial_add_trouble(enum trouble trouble, uint64_t for_us)
 	if (trouble == TROUBLE_DISK) {
 		trial.failed_disks = 1u << disk;
 		faults_cut_disk(&san.disk[disk], for_us);
+	} else if (trouble == TROUBLE_ARRAY) {
+		trial.failed_disks = 1u << disk;
+		faults_cut_disk(&san.disk[disk], MAX(for_us / 4, ARRAY_BOOT_US));
+		faults_lose_cache(&san.disk[disk]);
 	} else if (trouble == TROUBLE_OUTAGE) {
 		trial.failed_disks = UINT32_MAX;
 		for (unsigned int i = 0; i < san.disk_count; i++) {

@@ -39,32 +39,12 @@ void links_on_command(const char *line, const struct process *utility)
 
 /* ---- V136: a failed copy ---- */
 
-/* V37: with diskdetpolicy=local, a host that lacks any disk of the store fails its writes to it. */
-static bool policy_fails_all_hosts(const Vx__Config *config, const Vx__Vol *vol)
-{
-	const Vx__Vol *store =
-		vol->link != NULL ? config_vol_rid(config, vol->link->store_rid) : NULL;
-	bool all_fail =
-		store != NULL && config->dg->detach_policy == VX__DETACH_POLICY__DETACH_LOCAL;
-
-	for (unsigned int host = 0; all_fail && host < world.host_count; host++) {
-		unsigned int missing = 0;
-
-		for (unsigned int i = 0; i < san.disk_count; i++) {
-			missing |= san.disk[i].path[host].cuts > 0 ? 1u << i : 0;
-		}
-		all_fail = (missing & damage_used_disks(config, store)) != 0;
-	}
-	return all_fail;
-}
-
 static bool copy_may_fail(const Vx__Config *config, const Vx__Vol *vol)
 {
 	const unsigned int disks = faults_disks_lately(DISK_FAULTS);
 
 	return damage_takes_plexes(config, vol, disks) || damage_takes_store(config, vol, disks) ||
-	       damage_takes_data(config, vol, faults_disks_lately(PATH_FAULTS)) ||
-	       policy_fails_all_hosts(config, vol);
+	       damage_takes_data(config, vol, faults_disks_lately(PATH_FAULTS));
 }
 
 static void check_failure(const struct model_volume *volume, const Vx__Link *link)

@@ -215,6 +215,9 @@ static int transfer_perform(const struct transfer *transfer)
 	const struct san_io *io = &transfer->io;
 	struct san_disk *disk = transfer->disk;
 
+	if (io->fd < 0) {
+		return -EBADF;
+	}
 	if (!san_is_reachable(disk, transfer->process->host) ||
 	    io->offset + io->length > DISK_BYTES || disk_refuses(disk, io)) {
 		return -EIO;

@@ -26,6 +26,8 @@ static const char *const names[] = { "east", "west" };
 static uint32_t last_stamp[VX_COUNT_OF(names)];
 /* What each volume held then. */
 static struct model_volume *point[VX_COUNT_OF(names)][MODEL_VOLUMES_MAX];
+/* The blocks that were not flushed when an array of the site lost its cache. */
+static bool was_cached[VX_COUNT_OF(names)][MODEL_VOLUMES_MAX][MODEL_BLOCKS_MAX];
 /* When the last configuration with an offline site was replaced. */
 static uint64_t offline_until_us;
 static uint64_t first_detach_us = FOREVER;
@@ -80,18 +82,20 @@ static const Vx__Plex *volume_mirror(const Vx__Config *config, const struct mode
 
 static void point_begin(const Vx__Config *config, size_t index, const Vx__Plex *plex, size_t name)
 {
-	const struct model_volume *volume = model.volume[index];
+	struct model_volume *held = point[name][index] ?: world_alloc(sizeof(*held));
 
-	for (uint32_t i = 0; !volume->forfeits && i < volume->blocks; i++) {
+	point[name][index] = held;
+	*held = *model.volume[index];
+	for (uint32_t i = 0; !held->forfeits && i < held->blocks; i++) {
 		const uint8_t *bytes = copies_plex_block(config, plex, i);
 
-		if (bytes != NULL && volume->block[i].known) {
-			model_check_block(volume, i, bytes,
+		held->block[i].known &= !was_cached[name][index][i];
+		if (bytes != NULL && held->block[i].known) {
+			model_check_block(held, i, bytes,
 					  "SITE a mirror that is detached with its site");
 		}
 	}
-	point[name][index] = point[name][index] ?: world_alloc(sizeof(*volume));
-	*point[name][index] = *volume;
+	memset(was_cached[name][index], 0, sizeof(was_cached[name][index]));
 }
 
 static void site_follow(const Vx__Config *before, const Vx__Config *after, size_t name)
@@ -144,6 +148,16 @@ void sites_lose_unflushed(void)
 			if (point[name][i] != NULL) {
 				model_lose_unflushed(point[name][i], NULL);
 			}
+		}
+	}
+}
+
+void sites_lose_cache(unsigned int disk)
+{
+	for (size_t i = 0; i < model.count; i++) {
+		for (uint32_t block = 0; block < model.volume[i]->blocks; block++) {
+			was_cached[disk % 2][i][block] |=
+				model.volume[i]->block[block].cached_us != 0;
 		}
 	}
 }

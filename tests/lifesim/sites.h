@@ -18,5 +18,7 @@ void sites_check(void);
 bool sites_were_offline(uint64_t since_us);
 /* Calls model_lose_unflushed() for the points in time of the detached sites. */
 void sites_lose_unflushed(void);
+/* The next point in time of that disk's site may lack the writes that are not flushed now. */
+void sites_lose_cache(unsigned int disk);
 
 #endif

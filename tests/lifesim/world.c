@@ -11,6 +11,7 @@
 #include "tests/sim/turns.h"
 
 struct event {
+	STAILQ_ENTRY(event) link;
 	event_fn *fn; /* NULL: it was cancelled */
 	void *ctx;
 	struct process *process;
@@ -21,6 +22,7 @@ struct world world;
 
 static struct turns turns;
 static uint64_t order;
+static STAILQ_HEAD(, event) missed = STAILQ_HEAD_INITIALIZER(missed); /* by the paused host */
 
 void *world_alloc(size_t size)
 {
@@ -51,7 +53,9 @@ struct event *world_later(uint64_t delay_us, struct process *process, event_fn *
 {
 	struct event *event = world_alloc(sizeof(*event));
 
-	*event = (struct event){ fn, ctx, process, world.now_us + delay_us };
+	*event = (struct event){
+		.fn = fn, .ctx = ctx, .process = process, .at_us = world.now_us + delay_us
+	};
 	turns_push(&turns, event->at_us, ++order, event);
 	return event;
 }
@@ -59,6 +63,18 @@ struct event *world_later(uint64_t delay_us, struct process *process, event_fn *
 void world_cancel(struct event *event)
 {
 	event->fn = NULL;
+}
+
+void world_wake(struct host *host)
+{
+	host->is_paused = false;
+	while (!STAILQ_EMPTY(&missed)) {
+		struct event *event = STAILQ_FIRST(&missed);
+
+		STAILQ_REMOVE_HEAD(&missed, link);
+		event->at_us = world.now_us;
+		turns_push(&turns, event->at_us, ++order, event);
+	}
 }
 
 void world_step(void)
@@ -70,6 +86,11 @@ void world_step(void)
 	struct event *event = turns_pop(&turns);
 
 	world.now_us = event->at_us;
+	if (event->process != NULL && event->process->host != NULL &&
+	    event->process->host->is_paused) {
+		STAILQ_INSERT_TAIL(&missed, event, link);
+		return;
+	}
 	if (event->fn != NULL && (event->process == NULL || event->process->alive)) {
 		world.running = event->process;
 		event->fn(event->ctx);

@@ -27,6 +27,7 @@ struct host {
 	char name[32]; /* what gethostname() returns */
 	bool had_twin; /* Another host has had the same name. */
 	bool up;
+	bool is_paused;		       /* Its processes do not run, but its clock does. */
 	bool is_starting, is_stopping; /* Pacemaker is starting or stopping vxha on it. */
 	bool stays_out;		       /* Its supervisor does not let it join the cluster. */
 	bool has_left; /* The step "stop" has taken it out, and it has not joined since. */
@@ -85,6 +86,8 @@ uint64_t world_delay(uint64_t low, uint64_t high);
 struct event *world_later(uint64_t delay_us, struct process *process, event_fn *fn, void *ctx);
 /* The event must not have happened yet. */
 void world_cancel(struct event *event);
+/* The events that the paused host has missed happen now. */
+void world_wake(struct host *host);
 /* Runs the next event. */
 void world_step(void);
 /* Shows a line under --trace. The next two also make it a line of the log. */

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/loop.h"
+#include "volio/config/disk_transfer.h"
 #include "volio/config/volconf.h"
 
 /* The pauses double from 1 ms and add up to 4 s, which is less than any wait for a drain. */
@@ -17,10 +18,19 @@ static bool is_temporary(int error)
 	return error == -EAGAIN || error == -EINTR;
 }
 
+bool disk_error_is_of_connection(const struct iodisk *disk, int error)
+{
+	return disk->remote != NULL &&
+	       (error == -EBADF || (error == -ETIMEDOUT && disk->remote->is_cut_off));
+}
+
 /* Returns true if the transfer is to be tried again, after *out_pause_ms. */
 static bool retry_next(struct iodisk *disk, struct disk_retry *retry, int error,
 		       uint32_t *out_pause_ms)
 {
+	if (error < 0) {
+		disk->lacks_connection = disk_error_is_of_connection(disk, error);
+	}
 	if (error == -EBADE) {
 		disk->conflict_until_ms = clock_ms() + ERROR_RECENT_MS;
 	} else if (error == -ENOSPC) {

@@ -36,6 +36,9 @@ enum disk_verdict {
 enum disk_verdict disk_error_judge(struct ring *ring, struct ring_op *op, struct iodisk *disk,
 				   struct disk_retry *retry, int *result);
 
+/* V213: returns true if the transfer has not reached the disk of another node. */
+bool disk_error_is_of_connection(const struct iodisk *disk, int error);
+
 /* Worker thread: returns true, after a pause, if a call that failed so is to be repeated. */
 bool disk_error_repeat(struct iodisk *disk, struct disk_retry *retry, int error);
 

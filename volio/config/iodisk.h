@@ -62,6 +62,7 @@ struct iodisk {
 	atomic_bool no_punch; /* found out: it cannot zero by itself */
 	_Atomic enum iodisk_discard discard;
 	_Atomic uint64_t conflict_until_ms, full_until_ms; /* V62: such an error is recent */
+	atomic_bool lacks_connection; /* V213: that was the cause of its last error */
 	struct lease_gate *_Atomic gate; /* V96; NULL: its I/O needs no lease */
 	_Atomic uint32_t quarantines; /* R33: connections that were cut, and whose transfers hang */
 	uint32_t users;	      /* main thread */

@@ -165,3 +165,15 @@ bool layout_check(struct layout *layout, uint64_t length)
 	}
 	return true;
 }
+
+bool layout_uses_disk(const struct layout *layout, uint32_t disk)
+{
+	for (uint32_t c = 0; c < layout->columns; c++) {
+		for (uint32_t s = 0; s < layout->column[c].count; s++) {
+			if (layout->column[c].sd[s].disk == disk) {
+				return true;
+			}
+		}
+	}
+	return false;
+}

@@ -55,6 +55,8 @@ struct layout_extent layout_map(const struct layout *layout, uint64_t offset, ui
 /* The same for a range that is taken column by column: the extent that follows its first done bytes. */
 struct layout_extent layout_map_by_column(const struct layout *layout, uint64_t offset, uint64_t length, uint64_t done);
 
+bool layout_uses_disk(const struct layout *layout, uint32_t disk);
+
 /* Puts subdisks in order and checks V1 for the first length bytes. false: holes, overlaps, no
  * stripe width. */
 bool layout_check(struct layout *layout, uint64_t length);

@@ -681,17 +681,19 @@ uint32_t volconf_plexes_on(const struct volconf *conf, uint32_t disk)
 	uint32_t plexes = 0;
 
 	for (uint32_t i = 0; i < conf->written; i++) {
-		const struct layout *layout = &conf->plex[i].layout;
-
-		for (uint32_t c = 0; c < layout->columns; c++) {
-			for (uint32_t s = 0; s < layout->column[c].count; s++) {
-				if (layout->column[c].sd[s].disk == disk) {
-					plexes |= 1u << i;
-				}
-			}
-		}
+		plexes |= layout_uses_disk(&conf->plex[i].layout, disk) ? 1u << i : 0;
 	}
 	return plexes;
+}
+
+bool volconf_has_remote_disk(const struct volconf *conf)
+{
+	for (uint32_t i = 0; i < conf->disks; i++) {
+		if (conf->disk[i]->remote != NULL) {
+			return true;
+		}
+	}
+	return false;
 }
 
 bool volconf_can_discard(const struct volconf *conf)

@@ -180,6 +180,7 @@ bool volconf_is_usable(const struct volconf *conf);
 const struct volconf_plex *volconf_plex(const struct volconf *conf, uint64_t rid);
 /* Plexes with a part on that disk (an index), a bit set: all of them failed when it could not be flushed. */
 uint32_t volconf_plexes_on(const struct volconf *conf, uint32_t disk);
+bool volconf_has_remote_disk(const struct volconf *conf);
 /* V9: returns false if a disk with data of the volume cannot punch holes that take no space. Any thread. */
 bool volconf_can_discard(const struct volconf *conf);
 /* V98: returns the run that begins at offset, and ends at end or before. Any thread. */

@@ -35,12 +35,7 @@ static bool serves_copies(const struct volume *whole)
 
 static bool uses_data_link(const struct volconf *conf)
 {
-	bool is_remote = conf->is_fss;
-
-	for (uint32_t i = 0; i < conf->disks; i++) {
-		is_remote |= conf->disk[i]->remote != NULL;
-	}
-	return is_remote && !LIFE_MUTANT(V206_LOCAL);
+	return (conf->is_fss || volconf_has_remote_disk(conf)) && !LIFE_MUTANT(V206_LOCAL);
 }
 
 /* A suspended volume may be the subject of a change that other nodes have applied (T5). */

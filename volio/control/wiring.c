@@ -99,6 +99,7 @@ static const struct cluster_ops cluster_ops = {
 	.message = sync_receive,
 	.all_connected = wiring_on_all_connected,
 	.stall_changed = iod_set_stall,
+	.lease = iod_set_lease,
 	.peers = wiring_on_peers,
 	.is_clean = wiring_is_clean,
 };

@@ -39,6 +39,7 @@ void gate_enter(struct vio *vio);
 void gate_leave(struct vio *vio);
 void gate_admit(struct io_request *request); /* it begins, or begins anew */
 void gate_queue(struct io_request *request);
+void gate_follow_lease(struct vio *vio); /* R40: as its lane says */
 void gate_retry(struct vio *vio); /* what is parked runs again as soon as it may, or fails in a dead volume */
 
 /* request.c: one request on its way */
@@ -56,6 +57,7 @@ void io_restart_waits(struct vio *vio); /* V207: a view resumes a volume that ha
 void io_fail_writes(struct vio *vio);  /* V37 */
 void io_fail_waiting(struct vio *vio); /* dead: everything that is not issued fails now */
 void io_range_leave(struct vio *vio, struct range_lock *lock);
+void io_window_check(struct vio *vio); /* V20: acknowledges the window if it may */
 /* Tells the main thread. */
 void io_trouble(struct vio *vio, enum trouble_kind kind, const struct volconf_plex *plex,
 		uint64_t offset, uint64_t length, int error);
@@ -96,6 +98,7 @@ void vio_log_note(const struct io_request *request);
 void vio_log_succeeded(const struct io_request *request); /* before vio_log_end() */
 void vio_log_end(struct io_request *request);
 void vio_log_fail_local(struct vio *vio); /* its plexes stay (V37) */
+void vio_log_restart(struct vio *vio); /* if it is broken, it is written again before the gate opens */
 /* Marks stay (V12), or one not any more. */
 void vio_log_stick(struct vio *vio, uint32_t first, uint32_t last);
 void vio_log_unstick(struct vio *vio, uint32_t region);

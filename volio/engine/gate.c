@@ -14,6 +14,7 @@
 #include <stdio.h>
 
 #include "base/mutant.h"
+#include "volio/engine/distrust.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/stranded.h"
 
@@ -148,15 +149,40 @@ void gate_retry(struct vio *vio)
 	}
 }
 
+static void gate_hold(struct vio *vio, uint32_t holds)
+{
+	if (vio->hold == 0) {
+		vio->held_us = vio->lane->now_us;
+	}
+	vio->hold |= holds;
+	copy_cancel(vio);
+}
+
+static void gate_release(struct vio *vio, uint32_t holds)
+{
+	vio->hold &= ~holds;
+	if (vio->hold == 0 && vio->held_us != 0) {
+		vio->shown_freezes++;
+		vio->shown_frozen_us += vio->lane->now_us - vio->held_us;
+		vio->held_us = 0;
+	}
+	gate_open(vio);
+}
+
+void gate_follow_lease(struct vio *vio)
+{
+	if (vio->is_shared && vio->lane->lacks_lease) {
+		gate_hold(vio, VIO_HOLD_LEASE);
+	} else if ((vio->hold & VIO_HOLD_LEASE) != 0) {
+		gate_release(vio, VIO_HOLD_LEASE);
+	}
+}
+
 void gate_run_hold(struct lane_call *call)
 {
 	struct vio *vio = call->vio;
 
-	if (vio->hold == 0) {
-		vio->held_us = vio->lane->now_us;
-	}
-	vio->hold |= call->bits;
-	copy_cancel(vio);
+	gate_hold(vio, call->bits);
 	if (vio->in_flight == 0 || MUTANT(V4_DRAIN)) {
 		lane_call_end(call, 0);
 	} else {
@@ -180,14 +206,11 @@ void gate_run_release(struct lane_call *call)
 		vio->parked_before_view = !TAILQ_EMPTY(&vio->parked);
 		io_restart_waits(vio);
 		vio->awaits_view = vio->reads_source = vio->is_passive = false;
+		if (volconf_has_remote_disk(vio->conf) && !LIFE_MUTANT(V213_RETRY)) {
+			distrust_forget_connections(vio);
+		}
 	}
-	vio->hold &= ~call->bits;
-	if (vio->hold == 0 && vio->held_us != 0) {
-		vio->shown_freezes++;
-		vio->shown_frozen_us += vio->lane->now_us - vio->held_us;
-		vio->held_us = 0;
-	}
-	gate_open(vio);
+	gate_release(vio, call->bits);
 	lane_call_end(call, 0);
 }
 

@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "base/loop.h"
 #include "base/timeouts.h"
+#include "volio/engine/distrust.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
 #include "volio/engine/stranded.h"
@@ -33,6 +34,7 @@ static void lane_on_tick(struct ring_op *op, int result)
 	{
 		vio_tick(vio);
 		vio_log_tick(vio);
+		distrust_tick(vio);
 		io_expire_parked(vio);
 		copy_tick(vio);
 		stranded_tick(vio);
@@ -76,6 +78,7 @@ int lane_create(struct mailbox *main_box, struct pool_budget *budget, struct lan
 	lane->main = main_box;
 	lane->budget = budget;
 	lane->now_us = clock_us();
+	lane->lease_until_us = UINT64_MAX;
 	TAILQ_INIT(&lane->ends);
 	LIST_INIT(&lane->volumes);
 	SLIST_INIT(&lane->legs);
@@ -131,9 +134,25 @@ uint32_t lane_lone_legs(const struct lane *lane)
 	return lane->lone_ticks == LANE_LONE_TICKS && !lane->has_streams ? VX_LANE_LEGS - lane->legs_free : 0;
 }
 
+/* R40 */
+static void lane_follow_lease(struct lane *lane)
+{
+	const bool lacks_lease = lane->now_us >= atomic_load_explicit(&lane->lease_until_us, memory_order_relaxed);
+	struct vio *vio;
+
+	if (lacks_lease != lane->lacks_lease) {
+		lane->lacks_lease = lacks_lease;
+		LIST_FOREACH(vio, &lane->volumes, link)
+		{
+			gate_follow_lease(vio);
+		}
+	}
+}
+
 void lane_round(struct lane *lane)
 {
 	lane->now_us = clock_us();
+	lane_follow_lease(lane);
 	ring_dispatch(lane->ring);
 	lane_end_round(lane);
 }

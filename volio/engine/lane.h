@@ -49,6 +49,8 @@ struct lane {
 	uint64_t now_us; /* read once a round */
 	_Atomic uint64_t used_until_us; /* so long it counts as used by applications */
 	_Atomic uint32_t stall_ms; /* V61; set by the main thread */
+	_Atomic uint64_t lease_until_us; /* R40; set by the main thread */
+	bool lacks_lease;		 /* ... that time has passed */
 	_Atomic bool is_cut_off; /* V200: the node cannot reach some host; set by the main thread */
 	_Atomic uint64_t fss_written_us; /* T35: of an application's last write to a volume on exported disks */
 	struct lane_end_list ends; /* of this round */

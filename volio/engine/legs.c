@@ -13,6 +13,7 @@
 
 #include "base/mutant.h"
 #include "volio/config/disk_error.h"
+#include "volio/engine/distrust.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/holes.h"
 #include "volio/engine/overdue.h"
@@ -310,6 +311,7 @@ void legs_flush(struct io_request *request)
 	if (!legs_may(request, conf->disks)) {
 		return;
 	}
+	request->vio->has_cached = false;
 	for (uint32_t i = 0; i < conf->disks; i++) {
 		struct io_leg *leg = leg_make(request, LEG_FLUSH, i);
 
@@ -415,15 +417,17 @@ static void leg_failed(struct io_leg *leg, int error)
 		leg_issue(leg);
 		return;
 	}
-	error = error == -EBADF ? -EIO : error; /* the disk is absent (V48), or overdue */
 	leg_count_error(leg, vio);
 	if (leg->kind == LEG_FLUSH) {
-		const bool is_cut_off = leg->disk->remote != NULL && leg->disk->remote->is_cut_off;
+		const bool is_cut_off = disk_error_is_of_connection(leg->disk, error);
 
-		vio->unflushed |= failed;
+		distrust_on_flush(vio, failed, leg->disk, error);
 		request->flush_was_cut_off |= is_cut_off;
 		request->flush_has_failed |= !is_cut_off;
+	} else if (leg->kind != LEG_READ) {
+		distrust_on_write(vio, failed, leg->disk, error);
 	}
+	error = error == -EBADF ? -EIO : error; /* the disk is absent (V48), overdue, or has no connection */
 	if (leg->kind == LEG_READ) {
 		leg_read_failed(leg, error);
 		return;

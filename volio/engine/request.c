@@ -17,6 +17,7 @@
 #include "base/bits.h"
 #include "volio/engine/deferral.h"
 #include "volio/engine/disk_full.h"
+#include "volio/engine/distrust.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
 #include "volio/engine/stranded.h"
@@ -132,13 +133,13 @@ uint32_t io_prompt_plexes(struct vio *vio, uint64_t start, uint64_t end)
 	if (io_may_differ(vio, start, end)) {
 		return 0; /* V22 */
 	}
-	return bits_lowest(vio->conf->plexes) & ~io_late_plexes(vio);
+	return bits_lowest(vio->conf->plexes) & ~io_late_plexes(vio) & ~distrust_plexes(vio);
 }
 
 int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_these)
 {
 	const struct volconf *conf = vio->conf;
-	uint32_t may = bits_lowest(conf->plexes) & ~not_these, best = may, plex;
+	uint32_t may = bits_lowest(conf->plexes) & ~not_these & ~distrust_plexes(vio), best = may, plex;
 
 	if (may == 0) {
 		return -1;
@@ -175,7 +176,7 @@ static void io_read(struct io_request *request)
 
 	assert(plex >= 0);
 	if (request->read_from != 0 && request->read_from <= request->vio->conf->plexes) {
-		plex = (int)request->read_from - 1;
+		plex = (distrust_plexes(request->vio) >> (request->read_from - 1) & 1) == 0 ? (int)request->read_from - 1 : plex;
 		request->has_next_plex = request->read_from < request->vio->conf->plexes;
 	}
 	request->plexes = 1u << plex;
@@ -189,6 +190,8 @@ static void cache_note_write(const struct io_request *request)
 {
 	struct vio *vio = request->vio;
 
+	vio->has_cached |= !request->durable;
+	vio->quiet_ticks = 0;
 	if (vio->conf->is_fss && !request->durable) {
 		vio->cached_writes++;
 		vio->cached_us = vio->cached_us ?: vio->lane->now_us;
@@ -230,6 +233,7 @@ static void io_written(struct io_request *request)
 	if (request->failed != 0) { /* no plex is to be detached: it is told as a read is */
 		io_trouble(request->vio, TROUBLE_READ, &request->vio->conf->plex[0], request->offset,
 			   request->length, request->error);
+		request->vio->unwritten = 0;
 		if (request->kind == IO_FLUSH) {
 			unflushed_stay(request->vio);
 		}
@@ -257,6 +261,12 @@ void io_write(struct io_request *request)
 	if (request->kind == IO_READ) { /* V116 */
 		request->cursor = request->start;
 		io_read(request);
+		return;
+	}
+	if ((request->vio->hold & VIO_HOLD_LEASE) != 0) { /* R40: it has waited for its mark */
+		request->next = io_written;
+		request->vio->retry = true;
+		io_park(request);
 		return;
 	}
 	request->rewrites = request->kind != IO_DISCARD &&
@@ -490,12 +500,20 @@ void io_range_leave(struct vio *vio, struct range_lock *lock)
 	while ((lock = range_next(&vio->ranges)) != NULL) {
 		if (lock != &vio->window) {
 			io_locked(REQUEST_OF(range, lock));
-		} else if (vio->window_call != NULL) {
-			struct lane_call *call = vio->window_call;
-
-			vio->window_call = NULL;
-			lane_call_end(call, 0);
+		} else {
+			io_window_check(vio);
 		}
+	}
+}
+
+/* V212: the owner would copy from the source what that may have lost. */
+void io_window_check(struct vio *vio)
+{
+	struct lane_call *call = vio->window_call;
+
+	if (call != NULL && vio->window.held && ((distrust_plexes(vio) & 1) == 0 || LIFE_MUTANT(V212_WINDOW))) {
+		vio->window_call = NULL;
+		lane_call_end(call, 0);
 	}
 }
 
@@ -630,11 +648,17 @@ void io_expire_parked(struct vio *vio)
 
 	vio->fail_ticks -= vio->fail_ticks > 0;
 	/* V200: no plex is detached for a link that is back. */
-	if (vio->awaits_space || (vio->was_cut_off && !is_cut_off && !TAILQ_EMPTY(&vio->parked))) {
+	const bool is_back = vio->was_cut_off && !is_cut_off && vio->conf->is_fss;
+
+	if (is_back) {
+		distrust_forget_connections(vio);
+	}
+	if (vio->awaits_space || is_back) {
 		vio->awaits_space = false;
 		gate_retry(vio);
 	}
 	vio->was_cut_off = is_cut_off;
+	vio->cut_off_us = is_cut_off ? vio->lane->now_us : vio->cut_off_us;
 	if ((vio->hold & VIO_HOLD_CLUSTER) != 0) { /* the detach starts again in the next view */
 		TAILQ_FOREACH(request, &vio->parked, link)
 		{
@@ -662,6 +686,7 @@ void io_fail_writes(struct vio *vio)
 		return;
 	}
 	vio->fail_ticks = VX_LOCAL_MS / VX_DRL_TICK_MS;
+	vio->unwritten = 0;
 	io_fail_parked(vio, -EIO);
 	unflushed_stay(vio);
 	vio_log_fail_local(vio);

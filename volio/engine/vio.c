@@ -97,6 +97,7 @@ void vio_run_attach(struct lane_call *call)
 	LIST_INSERT_HEAD(&call->lane->volumes, call->vio, link);
 	vio_each_disk(call->vio, call->vio->conf, ring_file_get);
 	layered_link(call->vio, true);
+	gate_follow_lease(call->vio);
 	lane_call_end(call, 0);
 }
 

@@ -28,6 +28,7 @@ enum vio_hold {
 	VIO_HOLD_TXN = 1 << 1,	   /* IodSuspend */
 	VIO_HOLD_CONF = 1 << 2,	   /* its configuration changes, or it is being removed */
 	VIO_HOLD_MAPS = 1 << 3,	   /* its maps were not read yet */
+	VIO_HOLD_LEASE = 1 << 4,   /* R40: the node may be no member any more; only the lane knows this one */
 };
 
 /*
@@ -163,6 +164,12 @@ struct vio {
 	uint32_t fail_ticks; /* so long writes fail at once (V37) */
 	uint32_t unflushed; /* bit set of plexes on whose disks a flush has failed (V11) */
 	uint32_t unflushed_ticks;
+	uint32_t unreached; /* V213: of those, the ones that only lacked a connection */
+	uint32_t unwritten, unwritten_ticks; /* V212: bit set of plexes on which a write has failed */
+	bool has_cached;      /* V211: a write has ended since the last flush began, */
+	uint32_t quiet_ticks; /* ... so long ago */
+	struct io_request flush;
+	bool is_shared; /* of a shared group; set before it is in its lane */
 	uint32_t cached_writes; /* V191: counts those that were not durable, */
 	uint64_t cached_us;	/* ... of which a flush has covered all before this time; 0: all */
 	bool owes_flush_error;	/* ... and some were lost before another plex was attached */
@@ -190,7 +197,7 @@ struct vio {
 	uint64_t full_since_ms, full_until_ms;
 	uint64_t outage_us, gave_up_us; /* when they were last known to be away; one waited in vain */
 	uint64_t stranded_us;		/* V207: when a request was last queued after an error */
-	uint64_t cut_off_us;		/* V200: when a request last failed while a host was unreachable */
+	uint64_t cut_off_us;		/* V200: when a host was last seen to be unreachable */
 	bool was_cut_off;		/* ... and whether one was at the last tick */
 	bool gave_up_on_outage;		/* ... for the end of an outage */
 	struct range_set ranges;

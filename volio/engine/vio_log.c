@@ -21,6 +21,7 @@
 #include "volio/drl/drl.h"
 #include "volio/drl/drl_format.h"
 #include "volio/engine/disk_full.h"
+#include "volio/engine/distrust.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
 #include "volio/drl/reshape.h"
@@ -229,7 +230,7 @@ static void log_on_written(struct ring_op *op, int result)
 	if (result != VX_BLOCK) {
 		log->write_failed = true;
 		log->failed_plex = write->plex;
-		log->failed_error = result < 0 ? result : -EIO;
+		log->failed_error = result < 0 && result != -EBADF ? result : -EIO;
 		log->stays |= disk_error_awaits_space(vio, result);
 		vio_log_tell(vio);
 	}
@@ -285,16 +286,18 @@ void vio_log_fail_local(struct vio *vio)
 	}
 }
 
-/* V11: a flush that fails on all plexes says nothing against any one of them. */
+/* A write that is under way may still fail, so log_try_again() does it. */
+void vio_log_restart(struct vio *vio)
+{
+	if (vio->log != NULL && (vio->log->drl.broken || vio->log->write_failed)) {
+		vio->log->stays = true;
+	}
+}
+
 static void log_flush_ended(struct vio *vio)
 {
 	log_do(vio, vio->unflushed != 0 ? DRL_FLUSH_FAILED : DRL_FLUSH_DONE);
-	if (unflushed_can_go(vio)) {
-		io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
-	} else if (vio->unflushed != 0) {
-		io_trouble(vio, TROUBLE_READ, &vio->conf->plex[0], 0, 0, -EIO);
-		unflushed_stay(vio);
-	}
+	distrust_report_flush(vio);
 	gate_leave(vio);
 }
 
@@ -308,7 +311,7 @@ static void log_on_flushed(struct ring_op *op, int result)
 		return;
 	}
 	if (result < 0) {
-		vio->unflushed |= volconf_plexes_on(vio->conf, flush->plex);
+		distrust_on_flush(vio, volconf_plexes_on(vio->conf, flush->plex), flush->disk, result);
 		if (LIFE_MUTANT(V11_ALL_PATHS)) {
 			io_tell_failed(vio, vio->unflushed, 0, 0, -EIO);
 		}
@@ -325,6 +328,7 @@ static void log_flush(struct vio *vio)
 
 	gate_enter(vio);
 	assert(conf->disks <= log->flush_ops);
+	vio->has_cached = false;
 	for (uint32_t i = 0; i < conf->disks; i++) {
 		if (volconf_plexes_on(conf, i) != 0 && !MUTANT(V11_FLUSH)) {
 			struct log_op *op = &log->flush_op[i];
@@ -440,7 +444,7 @@ void vio_log_tick(struct vio *vio)
 	}
 	if (vio->unflushed != 0) {
 		unflushed_tick(vio);
-	} else if (log != NULL) {
+	} else if (log != NULL && distrust_plexes(vio) == 0) {
 		/* Nobody else would tell of it again, and no mark would ever be taken back. */
 		bool forgotten = log->drl.broken && !log->stays && TAILQ_EMPTY(&vio->parked) &&
 				 ++log->failed_ticks % IO_TELL_TICKS == 0;
@@ -525,6 +529,9 @@ void vio_log_again(struct io_request *request)
 	struct vio *vio = request->vio;
 
 	request->unwritten = false;
+	if (request->marked) {
+		log_try_again(vio);
+	}
 	if (!request->marked ||
 	    drl_ready(&vio->log->drl, request->region_first, request->region_last)) {
 		io_write(request);
@@ -793,10 +800,12 @@ void vio_run_window(struct lane_call *call)
 	if (vio->window.queued) {
 		io_range_leave(vio, &vio->window);
 	}
-	if (window->start == window->end || MUTANT(V20_WRITE) ||
-	    range_ask(&vio->ranges, &vio->window, window->start, window->end)) {
+	if (window->start == window->end || MUTANT(V20_WRITE)) {
 		lane_call_end(call, 0);
-	} else {
-		vio->window_call = call;
+		return;
+	}
+	vio->window_call = call;
+	if (range_ask(&vio->ranges, &vio->window, window->start, window->end)) {
+		io_window_check(vio);
 	}
 }

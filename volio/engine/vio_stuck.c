@@ -43,18 +43,26 @@ void unflushed_stay(struct vio *vio)
 		stick_flushed(vio);
 		vio_stuck_show(vio);
 	}
-	vio->unflushed = 0;
+	vio->unflushed = vio->unreached = 0;
+}
+
+static uint32_t plexes_carry(const struct vio *vio, const struct volconf *old, uint32_t left)
+{
+	uint32_t plexes = 0;
+
+	for (; left != 0; left &= left - 1) {
+		const struct volconf_plex *plex = volconf_plex(vio->conf, old->plex[__builtin_ctz(left)].rid);
+
+		plexes |= plex != NULL ? 1u << (plex - vio->conf->plex) : 0;
+	}
+	return plexes;
 }
 
 void unflushed_carry(struct vio *vio, const struct volconf *old)
 {
-	uint32_t left = vio->unflushed;
-
-	for (vio->unflushed = 0; left != 0; left &= left - 1) {
-		const struct volconf_plex *plex = volconf_plex(vio->conf, old->plex[__builtin_ctz(left)].rid);
-
-		vio->unflushed |= plex != NULL ? 1u << (plex - vio->conf->plex) : 0;
-	}
+	vio->unflushed = plexes_carry(vio, old, vio->unflushed);
+	vio->unreached = plexes_carry(vio, old, vio->unreached);
+	vio->unwritten = plexes_carry(vio, old, vio->unwritten);
 	if (!unflushed_can_go(vio)) {
 		unflushed_stay(vio);
 	}

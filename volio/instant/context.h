@@ -59,6 +59,7 @@ struct session {
 	enum session_phase phase;
 	uint32_t passed;	   /* how often the role of coordinator has moved on */
 	uint32_t tries;		   /* the sessions in a row that an error has ended */
+	uint64_t failing_ms;	   /* when the second of them began; 0: there is none */
 	uint32_t ready, loaded;	   /* the members that have sent READY and LOADED */
 	uint32_t present, readers; /* those that have links, and that read through them */
 	bool link_sets_differ;
@@ -210,7 +211,8 @@ struct instant {
 	struct instant_io *probe;
 	struct loop_timer retry;
 	uint64_t last_error_ms, down_logged_ms;
-	bool awaits_view; /* V208: the session has outlived its view. */
+	bool awaits_disks; /* V214: the last try has failed for disks that another node reaches. */
+	bool awaits_view;  /* V208: the session has outlived its view. */
 };
 
 struct instants {

@@ -14,6 +14,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/mutant.h"
+#include "volio/config/disk_transfer.h"
 #include "volio/instant/context.h"
 
 static void failure_log(const struct instant *instant, uint64_t rid, const char *what, int error)
@@ -61,9 +62,13 @@ static void failure_hand_over(void *ctx)
 	struct instant *instant = ctx;
 
 	instant->session.passed++;
-	instant->session.tries = instant_in_outage(instant) || instant_awaits_space(instant)
-					 ? 0
-					 : instant->session.tries + 1;
+	if (instant_in_outage(instant) || instant_awaits_space(instant)) {
+		instant->session.tries = 0;
+	} else {
+		/* V214: all nodes try once more when the wait is over. */
+		instant->session.tries = instant->awaits_disks ? 1 : instant->session.tries + 1;
+	}
+	instant->awaits_disks = false;
 	session_restart(instant);
 }
 
@@ -83,14 +88,42 @@ bool failure_on_source_down(struct instant *instant, uint64_t volume, int error)
 
 static void probe_send(struct instant *instant, uint64_t offset, uint64_t length);
 
-/* V37: after a short outage the node's writes fail for a while, although the disks are good. */
-static uint32_t tries_needed(const struct instant *instant)
+/* V37 and V200: this node cannot write the volume, but another one reaches its disks. */
+static bool volume_is_out_of_reach(const struct instant *instant, uint64_t rid)
 {
 	const struct iod_group *group = iod_group(instant->iod, instant->dgid);
-	const bool fails_untried =
-		group != NULL && clock_ms() < group->fails_writes_ms && !LIFE_MUTANT(V136_LOCAL);
+	bool is_refused = false, is_cut_off = false;
 
-	return VX_COW_TRIES + (fails_untried ? VX_LOCAL_MS / VX_COW_RETRY_MS : 0);
+	for (const struct volume *volume = group != NULL ? LIST_FIRST(&group->volumes) : NULL;
+	     volume != NULL; volume = LIST_NEXT(volume, link)) {
+		const struct volconf *conf = volume->conf;
+
+		if (conf->rid != rid && conf->upper_rid != rid) {
+			continue;
+		}
+		is_refused |= clock_ms() < volume->fails_writes_ms;
+		for (uint32_t i = 0; i < conf->disks; i++) {
+			is_cut_off |=
+				conf->disk[i]->remote != NULL && conf->disk[i]->remote->is_cut_off;
+		}
+	}
+	return (is_refused && !LIFE_MUTANT(V136_LOCAL)) || (is_cut_off && !LIFE_MUTANT(V214_LINK));
+}
+
+/* V214: returns true while the probed origin's snapshots wait for disks that some node reaches. */
+static bool links_await_disks(const struct instant *instant)
+{
+	bool waits = false;
+
+	for (size_t i = 0; i < instant->links.count; i++) {
+		const struct cow_link *link = &instant->links.link[i];
+
+		waits |= link_origin(link) == instant->probed.volume &&
+			 (volume_is_out_of_reach(instant, link->store->rid) ||
+			  volume_is_out_of_reach(instant, link->volume));
+	}
+	return waits && clock_ms() - (instant->session.failing_ms ?: clock_ms()) <
+				instant_wait_limit_ms(instant, WAIT_OUTAGE);
 }
 
 /* The first block may be the very one that cannot be read, so the last one is tried too. */
@@ -100,7 +133,10 @@ static void probe_on_read(struct instant_io *io, int error)
 	const struct volume *origin = instant_volume(instant, instant->probed.volume);
 	const uint64_t first = instant->probed.offset;
 	uint32_t nodes = (uint32_t)__builtin_popcount(instant->session.present);
-	uint32_t tries = error != 0 ? nodes : MAX(nodes, tries_needed(instant));
+	/* V214: in its second turn, a node that reaches the store but not the origin keeps the
+	 * role. */
+	uint32_t turns = LIFE_MUTANT(V214_ORIGIN) ? nodes : 2 * nodes - 1;
+	uint32_t tries = error != 0 ? nodes : MAX(turns, VX_COW_TRIES);
 
 	if (error != 0 && io->transfer.offset == first && origin != NULL &&
 	    origin->conf->length > first + VX_BLOCK) {
@@ -112,7 +148,10 @@ static void probe_on_read(struct instant_io *io, int error)
 	const bool can_judge =
 		error != 0 ? !instant->iod->lane[0]->is_cut_off || LIFE_MUTANT(V200_SNAPSHOT)
 			   : !instant_in_outage(instant) && !instant_awaits_space(instant);
-	bool gives_up = instant->session.tries + 1 >= tries && can_judge;
+
+	instant->awaits_disks = links_await_disks(instant);
+
+	bool gives_up = instant->session.tries + 1 >= tries && can_judge && !instant->awaits_disks;
 
 	instant->probe = NULL;
 	instant->last_error_ms = clock_ms();

@@ -122,15 +122,19 @@ void session_restart(struct instant *instant)
 
 static void on_restart(struct instant *instant, const Vx__Cow *msg)
 {
+	const uint64_t failing_ms = instant->session.tries > 0 ? instant->session.failing_ms : 0;
+
 	session_pause(instant);
 	free(instant->session.overdue);
 	free(instant->session.choice);
-	instant->session = (struct session){ .id = msg->round,
-					     .phase = SESSION_DRAINING,
-					     .passed = msg->passed,
-					     .tries = msg->tries,
-					     .self = session_member(instant, own_nodeid(instant)),
-					     .began_ms = clock_ms() };
+	instant->session =
+		(struct session){ .id = msg->round,
+				  .phase = SESSION_DRAINING,
+				  .passed = msg->passed,
+				  .tries = msg->tries,
+				  .failing_ms = msg->tries > 0 ? failing_ms ?: clock_ms() : 0,
+				  .self = session_member(instant, own_nodeid(instant)),
+				  .began_ms = clock_ms() };
 	for (size_t i = 0; i < msg->n_choice; i++) {
 		Vx__CowChoice choice = VX__COW_CHOICE__INIT;
 

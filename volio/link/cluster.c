@@ -158,6 +158,11 @@ bool cluster_has_view(const struct cluster *cluster)
 	return cluster->view != NULL;
 }
 
+bool cluster_is_live(const struct cluster *cluster)
+{
+	return cluster->live;
+}
+
 bool cluster_all_hear(const struct cluster *cluster)
 {
 	return cluster->live && cluster->hears + 1 == UINT64_C(1) << cluster->view->n_member;
@@ -313,6 +318,8 @@ static void cluster_on_message(void *ctx, const Vx__Ipc *msg)
 		}
 	} else if (msg->body_case == VX__IPC__BODY_RING_TIMING) {
 		cluster_on_ring_timing(cluster, msg->ring_timing);
+	} else if (msg->body_case == VX__IPC__BODY_MEMBER_LEASE) {
+		cluster->ops->lease(cluster->iod, msg->member_lease->until_ms * 1000);
 	} else if (msg->body_case == VX__IPC__BODY_PEERS) {
 		cluster->ops->peers(cluster->iod, msg->peers);
 	} else if (msg->body_case == VX__IPC__BODY_VIEW) {

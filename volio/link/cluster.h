@@ -32,6 +32,8 @@ struct cluster_ops {
 	void (*all_connected)(struct iod *iod);
 	/* V61: Corosync may now deliver nothing for this long without losing a member. */
 	void (*stall_changed)(struct iod *iod, uint32_t stall_ms);
+	/* R40: shared volumes may be used until this value of clock_us(). */
+	void (*lease)(struct iod *iod, uint64_t until_us);
 	/* The nodes of the ring or their exported disks have changed. */
 	void (*peers)(struct iod *iod, const Vx__Peers *peers);
 	/* R4: returns true if no shared volume is loaded and no I/O to one is in flight. */
@@ -55,6 +57,8 @@ const Vx__View *cluster_view(const struct cluster *cluster);
 uint32_t cluster_nid(const struct cluster *cluster);
 bool cluster_is_joiner(const Vx__View *view, uint32_t nodeid);
 bool cluster_has_joiners(const struct cluster *cluster);
+/* Returns true from a view until its STOP. */
+bool cluster_is_live(const struct cluster *cluster);
 /* Is the view open, and does the vxiod of each member hear what is said on port v? */
 bool cluster_all_hear(const struct cluster *cluster);
 /* Name of a member, "?" if there is none with that id. */

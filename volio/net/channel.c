@@ -118,7 +118,7 @@ static void channel_fail_queued(struct channel *channel, bool keeps_doubts)
 		struct record *record = STAILQ_FIRST(&failed);
 
 		STAILQ_REMOVE_HEAD(&failed, link);
-		record_complete(channel, record, -EIO);
+		record_complete(channel, record, -EBADF); /* V213 */
 	}
 }
 

@@ -59,7 +59,7 @@ static void blocking_on_done(struct ring_op *op, int result)
 {
 	struct blocking_transfer *call = (struct blocking_transfer *)op;
 
-	call->result = result == -EBADF ? -EIO : result;
+	call->result = result;
 	sem_post(&call->done);
 }
 

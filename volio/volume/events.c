@@ -7,7 +7,10 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
+#include "base/timeouts.h"
 #include "volio/config/disk_error.h"
+#include "volio/config/disk_transfer.h"
 #include "volio/link/cluster.h"
 #include "volio/link/control.h"
 #include "volio/volume/disk_health.h"
@@ -63,6 +66,22 @@ static void control_log_full(struct volume *volume, bool detach)
 	}
 }
 
+/* V213. vxiod learns that a host has gone a moment before the view closes. */
+static bool control_next_view_decides(const struct volume *volume, const struct volconf_plex *plex)
+{
+	const bool is_closed = !cluster_is_live(volume->group->iod->cluster);
+	bool lacks_connection = false;
+
+	for (uint32_t i = 0; plex != NULL && i < volume->conf->disks; i++) {
+		const struct iodisk *disk = volume->conf->disk[i];
+
+		lacks_connection |=
+			disk->lacks_connection && layout_uses_disk(&plex->layout, i) &&
+			(is_closed || clock_ms() - disk->remote->left_ms < VX_LINK_RETRY_MS);
+	}
+	return lacks_connection && !LIFE_MUTANT(V213_REPORT);
+}
+
 void control_plex_error(struct volume *volume, uint64_t plex_rid, uint64_t offset, uint64_t length,
 			bool write, int error)
 {
@@ -77,6 +96,9 @@ void control_plex_error(struct volume *volume, uint64_t plex_rid, uint64_t offse
 	}
 	if (write) {
 		plex_losses_add(&volume->losses, volume->conf, plex_rid, clock_ms());
+	}
+	if (control_next_view_decides(volume, plex)) {
+		return;
 	}
 	control_log_full(volume, write);
 	if (control_may_log(&iod->events.logged_ms)) {

@@ -3,8 +3,10 @@
 #include "volio/volume/iod.h"
 
 #include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "base/proto.h"
 #include "volio/link/cluster.h"
 #include "volio/config/disk_claims.h"
 #include "volio/volume/volume.h"
@@ -143,6 +145,33 @@ void iod_release_claims(struct iod *iod)
 	if (iod->disk_claims != NULL) {
 		disk_claims_retain(iod->disk_claims, iod_uses_path, iod);
 	}
+}
+
+static void iod_run_nothing(struct lane_call *call)
+{
+	lane_call_end(call, 0);
+}
+
+static void iod_free_call(struct lane_call *call)
+{
+	free(call);
+}
+
+void iod_set_lease(struct iod *iod, uint64_t until_us)
+{
+	for (unsigned int i = 0; i < iod->lanes; i++) {
+		if (atomic_exchange(&iod->lane[i]->lease_until_us, until_us) <= clock_us()) { /* its thread may be asleep */
+			struct lane_call *call = record_alloc(1, sizeof(*call));
+
+			*call = (struct lane_call){ .lane = iod->lane[i], .run = iod_run_nothing, .done = iod_free_call };
+			lane_call_send(call);
+		}
+	}
+}
+
+bool iod_has_lease(const struct iod *iod)
+{
+	return clock_us() < iod->lane[0]->lease_until_us;
 }
 
 void iod_set_stall(struct iod *iod, uint32_t stall_ms)

@@ -51,7 +51,6 @@ struct iod_group {
 	bool keeps_session;  /* V208: a linked volume goes on during this fencing */
 	bool resyncs_idle;   /* no volume had resync work when it was last examined (V45) */
 	uint64_t outage_ms;  /* V55: when no node was last known to reach its disks; 0: never */
-	uint64_t fails_writes_ms; /* V37: until then a volume may fail this node's writes without trying them. */
 	uint64_t next_probe_ms;	  /* V170: of all its disks */
 	uint64_t deputy_epoch; /* in that view ... */
 	uint32_t deputy;       /* ... this member folds its maps (T20) */
@@ -128,5 +127,8 @@ bool iod_is_clean(const struct iod *iod);
 void iod_release_claims(struct iod *iod);
 /* V61: Corosync may deliver nothing for this long without losing a member. */
 void iod_set_stall(struct iod *iod, uint32_t stall_ms);
+/* R40: from that time on, no shared volume begins any I/O. */
+void iod_set_lease(struct iod *iod, uint64_t until_us);
+bool iod_has_lease(const struct iod *iod);
 
 #endif

@@ -86,7 +86,8 @@ static void saver_on_timer(void *ctx)
 {
 	struct volume *volume = ctx;
 
-	if (volume->holds == 0 && !volume->saver.is_running && saver_may_write(volume)) {
+	if (volume->holds == 0 && !volume->saver.is_running && saver_may_write(volume) &&
+	    (!volume->group->shared || iod_has_lease(volume->group->iod))) {
 		saver_start(volume);
 	} else {
 		saver_plan(volume, SAVE_DELAY_MS);

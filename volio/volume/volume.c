@@ -285,6 +285,7 @@ int volume_create(struct iod_group *group, struct volconf *conf, uint32_t holds,
 	volume->vio->unsaved_mail.mail.fn = saver_on_unsaved;
 	volume->vio->deferral = group->iod->volume_ops->deferral;
 	block_lease_init(volume);
+	volume->vio->is_shared = group->shared;
 	volume->vio->limits = group->iod->limits;
 	volume->vio->outage_ms = group->iod->outage_wait_s * 1000;
 	volume->group = group;
@@ -533,7 +534,7 @@ bool volume_is_overdue(const struct volume *volume)
 
 void volume_fail_writes(struct volume *volume)
 {
-	volume->group->fails_writes_ms = clock_ms() + VX_LOCAL_MS + VX_DRL_TICK_MS;
+	volume->fails_writes_ms = clock_ms() + VX_LOCAL_MS + VX_DRL_TICK_MS;
 	volume_call(volume, gate_run_fail_writes, 0, 0, NULL);
 }
 

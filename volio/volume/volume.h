@@ -63,6 +63,7 @@ struct volume {
 	struct iod_group *group;
 	struct volconf *conf;
 	struct vio *vio;
+	uint64_t fails_writes_ms; /* V37: until then it may fail this node's writes without trying them */
 	uint32_t holds;	       /* enum vio_hold: sent to the lane */
 	uint64_t *map;	       /* recovery map as this node knows it; NULL: one plex, or not read */
 	uint64_t map_sequence; /* of the map on disk */

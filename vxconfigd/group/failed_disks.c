@@ -5,8 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/log.h"
+#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/volume/losses.h"
 
 bool report_has_path(const Vx__IodReport *report, const char *diskid)
@@ -80,6 +83,9 @@ void gone_tell(const struct group *group, Vx__GroupState *state)
 	for (size_t i = 0; i < group->lost.count; i++) {
 		PROTO_ADD(state->lost, state->n_lost, proto_string(group->lost.diskid[i]));
 	}
+	for (size_t i = 0; i < group->missed.count; i++) {
+		PROTO_ADD(state->missed, state->n_missed, proto_string(group->missed.diskid[i]));
+	}
 }
 
 void gone_hear(struct configd *configd, const Vx__CfgState *state)
@@ -98,4 +104,64 @@ void gone_hear(struct configd *configd, const Vx__CfgState *state)
 		}
 		gone_review(group);
 	}
+}
+
+/* ---- disks that have failed while the view was closed ---- */
+
+static bool state_has_missed(const Vx__GroupState *state, const char *diskid)
+{
+	const struct gone_note missed = { .diskid = state->missed, .count = state->n_missed };
+
+	return !gone_is_trusted((void *)&missed, diskid);
+}
+
+/* Only its host lists an exported disk. */
+static bool members_have_missed(const struct cview *cluster, const char *dgid, const Vx__Dm *dm)
+{
+	size_t watchers = 0, misses = 0;
+
+	for (size_t i = 0; i < cluster->peer_count; i++) {
+		const Vx__CfgState *all = cluster->peer[i].state;
+		const Vx__GroupState *state = all != NULL ? exchange_find(all, dgid) : NULL;
+
+		if (state != NULL && state->loaded) {
+			watchers++;
+			misses += state_has_missed(state, dm->diskid);
+		}
+	}
+	return misses > 0 && (misses == watchers || dm->host[0] != '\0');
+}
+
+void gone_detach_missed(struct configd *configd, Vx__Config *config)
+{
+	struct gone_note failed = { 0 };
+
+	for_each_disk (dm, config) {
+		if (members_have_missed(&configd->cluster, config->dg->dgid, dm)) {
+			gone_add(&failed, dm->diskid);
+		}
+	}
+	if (failed.count == 0) {
+		return;
+	}
+
+	Vx__Config *before = proto_clone(config), *trial = proto_clone(config);
+
+	if (losses_distrust(trial, gone_is_trusted, &failed)) {
+		log_warning(
+			"dg=%s %zu of its disks failed during the reconfiguration: the plexes on "
+			"them are detached",
+			config->dg->name, failed.count);
+		/* The last mirror that can be accessed must stay. */
+		for_each_disk (dm, config) {
+			if (!disk_is_seen(configd->disks, dm->diskid)) {
+				gone_add(&failed, dm->diskid);
+			}
+		}
+		(void)losses_distrust(config, gone_is_trusted, &failed);
+		config_follow(before, config);
+	}
+	proto_free(trial);
+	proto_free(before);
+	gone_forget(&failed);
 }

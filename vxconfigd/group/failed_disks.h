@@ -25,6 +25,8 @@ struct gone_note {
 /* In each view the members tell each other their notes, so that the next master has them. */
 void gone_tell(const struct group *group, Vx__GroupState *state);
 void gone_hear(struct configd *configd, const Vx__CfgState *state);
+/* The master of a new view detaches what lies on the disks that the members have missed. */
+void gone_detach_missed(struct configd *configd, Vx__Config *config);
 /* For plan_gone(), with a note as ctx. */
 bool gone_is_trusted(void *ctx, const char *diskid);
 /* The group has other records: its note ends if they say all. */

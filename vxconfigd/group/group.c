@@ -162,6 +162,7 @@ void group_remove(struct group *group)
 	proto_free(group->undecided);
 	proto_free(group->incoming);
 	gone_forget(&group->lost);
+	gone_forget(&group->missed);
 	group->configd->ops->disks_released(group->configd);
 	group_claims_update(group->configd);
 	exports_update(group->configd);

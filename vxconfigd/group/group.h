@@ -77,6 +77,7 @@ struct group {
 	uint64_t relayout_refused_seq, relayout_refused_ms; /* the configuration in which a step was first refused, and when */
 	struct copy_repair copy_repair;
 	struct gone_note lost; /* V58 */
+	struct gone_note missed; /* ... the disks that this node could not access while the view was closed */
 	bool loaded; /* vxiod runs it */
 	uint32_t deputy; /* of this view, as in GroupView */
 	struct group_told told;

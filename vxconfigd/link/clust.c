@@ -23,6 +23,7 @@ struct clust {
 	const struct clust_ops *ops;
 	void *ctx;
 	uint32_t stall_ms;
+	uint64_t idle_ms; /* since when no step has run; UINT64_MAX: one runs */
 };
 
 static int clust_send(struct clust *clust, const Vx__Ipc *msg)
@@ -93,6 +94,7 @@ static void clust_on_message(void *ctx, const Vx__Ipc *msg)
 	} else if (msg->body_case == VX__IPC__BODY_VIEW) {
 		clust->ops->view(clust->ctx, msg->view);
 	} else if (msg->body_case == VX__IPC__BODY_STEP_RUN) {
+		clust->idle_ms = UINT64_MAX;
 		clust->ops->step(clust->ctx, msg->step_run);
 	} else if (msg->body_case == VX__IPC__BODY_PORT_IN) {
 		clust_on_port(clust, msg->port_in);
@@ -209,9 +211,15 @@ static void clust_send_ack(struct clust *clust, Vx__StepAck *ack, const Vx__Step
 
 	ack->step = run->step;
 	ack->serial = run->serial;
+	clust->idle_ms = ack->progress ? clust->idle_ms : clock_ms();
 	msg.body_case = VX__IPC__BODY_STEP_ACK;
 	msg.step_ack = ack;
 	clust_send(clust, &msg);
+}
+
+bool clust_is_idle_for(const struct clust *clust, uint64_t ms)
+{
+	return clust->idle_ms != UINT64_MAX && clock_ms() - clust->idle_ms >= ms;
 }
 
 void clust_ack(struct clust *clust, const Vx__StepRun *run, int error, const char *reason)

@@ -66,4 +66,7 @@ void clust_send_exports(struct clust *clust, const Vx__Exports *exports);
 /* Says that vxconfigd ends on purpose. */
 void clust_goodbye(struct clust *clust);
 
+/* Returns true if no step has run for so long. */
+bool clust_is_idle_for(const struct clust *clust, uint64_t ms);
+
 #endif

@@ -13,6 +13,8 @@
 #include <string.h>
 
 #include "base/log.h"
+#include "base/model/volume.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
@@ -159,5 +161,60 @@ void gone_suspect(struct configd *configd)
 {
 	if (gone_begin_look(configd)) {
 		loop_timer_set(configd->loop, &configd->monitor_context->gone.timer, 0, gone_on_time, configd);
+	}
+}
+
+/* ---- while the view is closed ---- */
+
+/* The disks of other hosts are missing whenever the network is. */
+static void gone_note_missed(struct group *group)
+{
+	for_each_disk (dm, group->config) {
+		if (!dm->removed && !disk_is_seen_or_hangs(group->configd->disks, dm->diskid) &&
+		    (dm->host[0] == '\0' || strcmp(dm->host, group->configd->cluster.node) == 0) &&
+		    gone_is_trusted(&group->missed, dm->diskid)) {
+			log_notice("dg=%s disk %s cannot be accessed during the reconfiguration", group->config->dg->name, dm->name);
+			gone_add(&group->missed, dm->diskid);
+		}
+	}
+}
+
+static void gone_on_watched(void *ctx)
+{
+	struct configd *configd = ctx;
+	struct gone *gone = &configd->monitor_context->gone;
+	const size_t seen = gone_count_seen(configd->disks);
+	struct group *group;
+
+	gone->watching = false;
+	gone_follow_outages(configd);
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (seen == gone->watched_seen && !configd->cluster.open && group->loaded && group->config != NULL &&
+		    clock_ms() >= group->lost.not_before_ms) {
+			gone_note_missed(group);
+		}
+	}
+	gone->watched_seen = seen;
+}
+
+void gone_watch(struct configd *configd)
+{
+	const struct cview *cluster = &configd->cluster;
+	struct gone *gone = &configd->monitor_context->gone;
+	struct group *group;
+
+	if (cluster->open || !cluster->member) {
+		gone->watched_seen = 0;
+	} else if (!gone->watching && !TAILQ_EMPTY(&configd->groups) && clust_is_idle_for(configd->clust, VX_GONE_MS / 2) &&
+		   !LIFE_MUTANT(V58_WATCH)) {
+		gone->watching = true;
+		disk_scan(configd->disks, gone_on_watched, configd);
+	}
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (cview_is_settled(cluster) && group->state == GROUP_ENABLED) {
+			gone_forget(&group->missed);
+		}
 	}
 }

@@ -276,6 +276,7 @@ static void heal_on_time(void *ctx)
 		group_tick(heal, has_same_members);
 	}
 	steps_on_tick(configd);
+	gone_watch(configd);
 	loop_timer_set(configd->loop, &all->timer, VX_HEARTBEAT_MS, heal_on_time, configd);
 }
 

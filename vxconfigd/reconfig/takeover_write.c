@@ -227,6 +227,9 @@ void takeover_store(struct takeover_group *item)
 
 	takeover_leave_out(item->config, view, takeover_by_sight(item), item->runs, disk_is_seen,
 			   configd->disks);
+	if (item->runs) {
+		gone_detach_missed(configd, item->config);
+	}
 	if (found != NULL) {
 		exports_open_group(configd, found, item->decision.base_epoch, item->decision.base_seq, item->config);
 		proto_free(found);

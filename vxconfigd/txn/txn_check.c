@@ -227,7 +227,7 @@ static void txn_check_lost(struct txn_check *check, const struct group *group)
 	    !detach_policy_failed_here(&configd->lost, propose->lost_plex, clock_ms())) {
 		check->waiting++;
 		disk_probe(configd->disks, diskid,
-			   detach_policy_disks(group->config, propose->lost_plex, diskid),
+			   detach_policy_voting_disks(group->config, propose->lost_plex, diskid),
 			   txn_check_on_lost, check);
 	}
 }

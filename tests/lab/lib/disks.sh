@@ -50,7 +50,8 @@ lab_disk() {
 
 	need_paths "$2" "$3"
 	for node in "${nodes[@]}"; do
-		[ "$1" != heal ] || [ -z "${LAB_ARRAY:-}" ] || array_command "$3" "slow $node 0" repair
+		[ "$1" != heal ] || [ -z "${LAB_ARRAY:-}" ] || array_command "$3" "slow $node 0" "cut $node 0" repair
+		[ "$1" != fail ] || [ -z "${LAB_ARRAY:-}" ] || array_command "$3" "cut $node 1"
 		path_command "$1" "$node" "$3"
 	done
 }

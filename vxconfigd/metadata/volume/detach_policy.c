@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/failing_reason.h"
@@ -57,15 +58,17 @@ bool detach_policy_asks(const Vx__Config *config, uint64_t plex_rid)
 	       (!plex_is_on_unwritable_disk(config, plex_rid) || LIFE_MUTANT(V37_REFUSAL));
 }
 
-size_t detach_policy_disks(const Vx__Config *config, uint64_t plex_rid,
+/* vol_rid 0: only that plex counts. */
+static size_t plexes_disks(const Vx__Config *config, uint64_t plex_rid, uint64_t vol_rid,
 			   const char *out_diskid[VX_DISKS_MAX])
 {
 	size_t count = 0;
 
 	for (size_t i = 0; i < config->n_sd; i++) {
-		const Vx__Dm *dm = config->sd[i]->plex_rid == plex_rid
-					   ? config_dm_rid(config, config->sd[i]->dm_rid)
-					   : NULL;
+		const Vx__Plex *plex = subdisk_plex(config, config->sd[i]);
+		const bool counts = plex != NULL && (plex->rid == plex_rid || (vol_rid != 0 && plex->vol_rid == vol_rid &&
+									       plex->kstate == VX__KSTATE__KS_ENABLED));
+		const Vx__Dm *dm = counts ? config_dm_rid(config, config->sd[i]->dm_rid) : NULL;
 		size_t k = 0;
 
 		while (dm != NULL && k < count && strcmp(out_diskid[k], dm->diskid) != 0) {
@@ -76,4 +79,22 @@ size_t detach_policy_disks(const Vx__Config *config, uint64_t plex_rid,
 		}
 	}
 	return count;
+}
+
+size_t detach_policy_disks(const Vx__Config *config, uint64_t plex_rid,
+			   const char *out_diskid[VX_DISKS_MAX])
+{
+	return plexes_disks(config, plex_rid, 0, out_diskid);
+}
+
+/* V214: the copies for a snapshot need a node that can write all plexes. */
+size_t detach_policy_voting_disks(const Vx__Config *config, uint64_t plex_rid,
+				  const char *out_diskid[VX_DISKS_MAX])
+{
+	const Vx__Plex *plex = config_plex_rid(config, plex_rid);
+	const Vx__Vol *vol = plex != NULL ? plex_volume(config, plex) : NULL;
+	const Vx__Vol *whole = vol != NULL ? volume_whole(config, vol) : NULL;
+	const bool takes_copies = whole != NULL && (whole->store != NULL || whole->link != NULL) && !LIFE_MUTANT(V214_VOTE);
+
+	return plexes_disks(config, plex_rid, takes_copies ? vol->rid : 0, out_diskid);
 }

@@ -31,5 +31,8 @@ bool detach_policy_asks(const Vx__Config *config, uint64_t plex_rid);
 /* The ids of the plex's disks, each once; strings of config. At most VX_DISKS_MAX. */
 size_t detach_policy_disks(const Vx__Config *config, uint64_t plex_rid,
 			   const char *out_diskid[VX_DISKS_MAX]);
+/* The same for the disks that a member must reach if it is to refuse the detach of the plex. */
+size_t detach_policy_voting_disks(const Vx__Config *config, uint64_t plex_rid,
+				  const char *out_diskid[VX_DISKS_MAX]);
 
 #endif
