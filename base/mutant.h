@@ -508,6 +508,14 @@
 	X(V174_MAJORITY, "a repair lets the majority of the plexes win") \
 	X(V175_DISCARD, "nofmr also distrusts the discards that the maps have recorded") \
 	X(V175_HELD, "nofmr copies the grains that the maps call unwritten") \
+	X(V220_FOUND, "a verification records a difference before it is repaired") \
+	X(V220_LASTS, "a grain counts as changed for as long as its plexes differ") \
+	X(V220_EQUAL, "a grain whose plexes are equal again stops counting as changed") \
+	X(V220_RECOVERY, "the recovery of a region that was reported as out of sync counts as a change") \
+	X(V220_CHECKSUM, "the record of a difference leaves the checksums valid") \
+	X(V220_REGIONS, "a log without change maps gets a repair into its FastResync map") \
+	X(V221_REPAIRED, "two snapshots in one cache may differ in a shared block that was repaired") \
+	X(V221_DIFFERS, "the same while the mirrors of their origin are known to differ") \
 	X(V176_GENERATION, "a verification begins a generation for its checksums") \
 	X(V176_WRITE, "a checksum counts only while the maps show no write since") \
 	X(D39_FREE, "a group takes back a disk that the other side of a fork has removed") \

@@ -45,4 +45,11 @@ unsigned int volume_mirror_count(const Vx__Config *config, const Vx__Vol *vol);
 /* Counts the current plexes of the volume other than this one. */
 size_t volume_others(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex);
 
+/* Returns true if that verification has found differences, and not repaired them. It may be NULL.
+ */
+static inline bool scrub_has_left_differences(const Vx__Scrub *scrub)
+{
+	return scrub != NULL && scrub->places > 0 && !scrub->fixed;
+}
+
 #endif

@@ -12,7 +12,6 @@
 #include <sys/stat.h>
 
 #include "base/model/backup_tags.h"
-#include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/tally.h"
@@ -132,8 +131,7 @@ static void increment_check(struct image_work *work, struct image image)
 		const bool is_known = block->known && block->maybe_count == 0 && !block->is_own;
 
 		if (at < image.length && (is_known || strstr(work->path, EXACT) != NULL) &&
-		    memcmp(image.bytes + at, whole.bytes + at, VX_BLOCK) != 0 &&
-		    !exempts(DECAYED_BACKUP, faults_had(FAULT_decay))) {
+		    memcmp(image.bytes + at, whole.bytes + at, VX_BLOCK) != 0) {
 			world_fail("BACKUP the increment of %s lacks a change of block %u",
 				   work->volume, i);
 		}

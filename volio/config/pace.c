@@ -3,6 +3,7 @@
 #include "volio/config/pace.h"
 
 #include "base/limits.h"
+#include "base/model/volume.h"
 #include "base/format/map_size.h"
 
 struct pace pace_of(const Vx__Config *config, const Vx__Vol *vol)
@@ -15,6 +16,7 @@ struct pace pace_of(const Vx__Config *config, const Vx__Vol *vol)
 		.most = VX_WINDOW_BYTES,
 		.verify = vol->verify,
 		.verify_fix = vol->verify_fix,
+		.has_differences = scrub_has_left_differences(vol->scrub),
 		.zeroed = resume_point_len(config, vol->zeroed) * VX_SECTOR,
 		.verified = resume_point_len(config, vol->verified) * VX_SECTOR,
 	};

@@ -19,6 +19,7 @@ struct pace {
 	uint64_t most;	  /* bytes of a window */
 	uint64_t verify;  /* number of a comparison that is asked for (V44), 0: none */
 	bool verify_fix;
+	bool has_differences; /* V221: the last verification has left some */
 	bool verify_takes_all;	/* V177 */
 	uint64_t verify_source; /* V174: the record id of the plex that a repair copies; 0: none */
 	uint64_t zeroed, verified; /* V120: the bytes that are done */

@@ -384,6 +384,7 @@ static int volconf_read_link(struct volconf_build *build)
 						    .kind = link->kind,
 						    .is_valid = link_is_valid(build->index->config, link),
 						    .is_paused = link->is_paused,
+						    .was_repaired = link->was_repaired,
 						    .slow_ms = link->slow_ms,
 						    .io_bytes = link->io_len * VX_SECTOR };
 	}

@@ -71,6 +71,7 @@ struct volconf_link {
 	uint64_t linked; /* of its volume */
 	Vx__LinkKind kind;
 	bool is_valid, is_paused;
+	bool was_repaired; /* V221 */
 	uint32_t slow_ms; /* the throttle of its fill (V137) */
 	uint64_t io_bytes;
 	struct { /* V137; a length of 0: there is none */

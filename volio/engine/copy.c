@@ -298,7 +298,9 @@ static void compare_end(struct copy_piece *piece)
 	if (unit != NULL) {
 		unit->verdict = COPY_DIFFERS;
 	}
-	if (unit != NULL && unit->has_checksum) {
+	if (job->recorded != NULL && !bits_get(job->recorded, (uint32_t)(request->start / COMPARE_BYTES - job->offset / COMPARE_BYTES))) {
+		copy_piece_end(piece, 0);
+	} else if (unit != NULL && unit->has_checksum) {
 		piece->vote.done = compare_checked;
 		vote_by_checksum(&piece->vote, unit->crc);
 	} else {

@@ -54,6 +54,7 @@ struct copy_job {
 	/* NULL: it copies. Else for each VX_BLOCK of the window the plexes (a bit set) that differ from the source there. */
 	uint32_t *differs;
 	struct copy_unit *unit; /* NULL, or one for each unit of a checksum from the offset on */
+	const uint64_t *recorded; /* V220: NULL, or a bit for each such unit in which a vote may write */
 	uint32_t chosen;   /* V174: a bit for the plex whose data a vote takes; 0: the majority's */
 	bool votes;	   /* V174: differences are repaired. */
 	bool has_mismatch; /* Not all of those differences are sectors that could not be read. */

@@ -21,6 +21,7 @@ struct extent_job {
 	char dgid[128];
 	uint64_t *bits;
 	uint64_t confs; /* the configuration counts of both volumes when this try began */
+	bool is_exact;	/* In this try the table of one cache has all differences. */
 	struct gather maps;
 	struct loop_timer timer;
 	uint64_t until_ms;
@@ -161,10 +162,27 @@ static bool region_is_private(const struct cow_link *link, uint32_t region)
 							     region, link->conf.id) != COW_NO_SLOT);
 }
 
-static bool links_are_exact(const struct volume *volume, const struct volume *base)
+/* V221. The change maps have the repairs of a verification that is still running. */
+static bool mirrors_may_differ(const struct volume *volume)
 {
-	return base != NULL && volume->conf->is_cached && base->conf->is_cached &&
-	       volume->conf->link.store == base->conf->link.store;
+	return volume != NULL && !LIFE_MUTANT(V221_DIFFERS) &&
+	       (volume->conf->pace.has_differences ||
+		(volume->conf->pace.verify != 0 && volconf_has_maps(volume->conf)));
+}
+
+/* A restore goes by the table alone. */
+static bool links_are_exact(const struct extent_job *job, const struct volume *volume,
+			    const struct volume *base)
+{
+	const struct volconf_link *link = &volume->conf->link;
+
+	if (base == NULL || !volume->conf->is_cached || !base->conf->is_cached ||
+	    link->store != base->conf->link.store) {
+		return false;
+	}
+	return volume == base || job->query.for_restore ||
+	       !(link->was_repaired || base->conf->link.was_repaired ||
+		 mirrors_may_differ(job_volume(job, link->source)));
 }
 
 /* The table is read after the maps, so a region that lay in the origin did so all the time. */
@@ -181,7 +199,7 @@ static void links_add(struct extent_job *job, const struct cow_links *links,
 
 		if (volume == base) {
 			is_set = region_is_private(own, region);
-		} else if (links_are_exact(volume, base)) {
+		} else if (job->is_exact) {
 			struct cow_place was = region_place(links, query->base, region);
 
 			is_set = place.volume != was.volume || place.offset != was.offset;
@@ -306,13 +324,14 @@ static void job_try(void *ctx)
 	const struct volconf *conf = snapshot[0]->conf;
 
 	memset(job->bits, 0, bits_words(job->query.count) * sizeof(uint64_t));
+	job->is_exact = links_are_exact(job, snapshot[0], snapshot[1]);
 	gather_begin(&job->maps, job_on_maps, job);
 	if (job->query.checkpoint.since != 0) {
 		maps_ask_since(job, snapshot[0]);
 	} else if (snapshot[1] == NULL) {
 		maps_ask_data(job,
 			      conf->has_link ? job_volume(job, conf->link.source) : snapshot[0]);
-	} else if (!links_are_exact(snapshot[0], snapshot[1])) {
+	} else if (!job->is_exact) {
 		maps_ask_changes(job, snapshot);
 	}
 	gather_end(&job->maps, 0, NULL);

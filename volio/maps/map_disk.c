@@ -150,6 +150,11 @@ static void pass_block(struct pass *pass, const uint8_t *bytes, uint32_t area, u
 		pass_damage(pass, base, base + MAP_BLOCK_GRAINS, PASS_DAMAGED);
 		return;
 	}
+	for (uint32_t i = 0; i < block->rows && area == MAP_SHARED_AREA; i++) {
+		if (block->table[i].kind == MAP_ENTRY_TOUCHED && !LIFE_MUTANT(V220_CHECKSUM)) {
+			block->table[i].kind = MAP_ENTRY_KEPT;
+		}
+	}
 	for (uint32_t first = 0, end; first < MAP_BLOCK_GRAINS && block->rows > 0; first = end) {
 		uint8_t row = block->row[first];
 

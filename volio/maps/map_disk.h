@@ -11,8 +11,6 @@
 #include "volio/drl/drl_disk.h"
 #include "volio/maps/unsaved.h"
 
-#define MAP_NOW UINT64_MAX /* the generation of a change that only a coarse bit records */
-
 /* Gets an entry that holds for grains [first, end). A grain can get several. */
 typedef void map_visit_fn(void *ctx, uint32_t first, uint32_t end, const struct map_entry *entry);
 

@@ -189,6 +189,10 @@ static struct map_entry entry_after(const struct map_entry *old, enum map_change
 
 	if (change == MAP_WRITTEN) {
 		entry.kind = MAP_ENTRY_WRITTEN;
+	} else if (change == MAP_DIFFERS) {
+		entry.generation = MAP_NOW;
+	} else if (change == MAP_REPAIRED) {
+		entry.generation = old->generation == MAP_NOW ? generation : entry.generation;
 	} else if (change != MAP_TOUCHED) {
 		entry.kind = MAP_ENTRY_DISCARDED + (change == MAP_DISCARDED ? generation : 0);
 	}
@@ -214,7 +218,7 @@ void map_block_apply(struct map_block *block, uint32_t first, const uint8_t *cha
 {
 	static const struct map_entry none = { 0, MAP_ENTRY_TOUCHED };
 	/* The new row for each change and old row; 0: not computed yet. */
-	uint8_t after[MAP_DISCARDED_OLD + 1][MAP_TABLE_ROWS + 1] = { 0 };
+	uint8_t after[MAP_CHANGE_COUNT][MAP_TABLE_ROWS + 1] = { 0 };
 
 	for (uint32_t i = 0; i < count; i++) {
 		uint8_t old = block->row[first + i];
@@ -244,6 +248,10 @@ void map_block_fill(struct map_block *block, uint64_t generation)
 void map_history_add(struct map_history *history, const struct map_entry *entry)
 {
 	history->generation = MAX(history->generation, entry->generation);
+	if (entry->kind == MAP_ENTRY_KEPT) {
+		return;
+	}
+	history->used = MAX(history->used, entry->generation);
 	if (entry->kind == MAP_ENTRY_WRITTEN) {
 		history->write = MAX(history->write, entry->generation);
 	} else if (entry->kind >= MAP_ENTRY_DISCARDED) {

@@ -40,11 +40,19 @@ enum map_change {
 	MAP_TOUCHED,	   /* It may have changed, but it holds no data that it did not hold. */
 	MAP_DISCARDED,	   /* All of it became zeroes, by a discard of the present generation. */
 	MAP_DISCARDED_OLD, /* The same, but the discard may be of an earlier generation. */
+	MAP_DIFFERS,  /* V220: its plexes differ, so it counts as changed in every generation. */
+	MAP_REPAIRED, /* V220: as MAP_TOUCHED, and it ends MAP_DIFFERS. */
+	MAP_CHANGE_COUNT,
 };
+
+/* The generation of a change that only a coarse bit records, or that has not ended. */
+#define MAP_NOW UINT64_MAX
 
 #define MAP_ENTRY_WRITTEN 0
 #define MAP_ENTRY_TOUCHED 1
 #define MAP_ENTRY_DISCARDED 2
+/* What a reader gets for MAP_ENTRY_TOUCHED in the shared area: no application has changed it. */
+#define MAP_ENTRY_KEPT UINT64_MAX
 
 struct map_entry {
 	uint64_t generation; /* No later generation had begun when the change was durable. */
@@ -82,6 +90,7 @@ void map_block_fill(struct map_block *block, uint64_t generation);
 /* What the entries of all areas say about one grain. All zeroes: there is no entry. */
 struct map_history {
 	uint64_t generation; /* the latest one with a change */
+	uint64_t used;	     /* the same without the entries MAP_ENTRY_KEPT */
 	uint64_t write;	     /* the latest one with a write */
 	uint64_t discard;    /* the highest kind of a discard */
 };

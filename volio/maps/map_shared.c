@@ -196,3 +196,33 @@ int map_merge(struct drl_disk *log, const struct map_merge *merge, uint32_t *out
 	free(regions);
 	return result;
 }
+
+/* ---- repairs ---- */
+
+void map_ranges_add(struct map_ranges *ranges, uint64_t offset, uint64_t end)
+{
+	if (ranges->count > 0 && ranges->range[ranges->count - 1].end == offset) {
+		ranges->range[ranges->count - 1].end = end;
+	} else {
+		PROTO_ADD(ranges->range, ranges->count, ((struct map_range){ offset, end }));
+	}
+}
+
+int map_save_ranges(struct drl_disk *log, const struct map_ranges *ranges, enum map_change change)
+{
+	const struct volconf *conf = log->conf;
+	const bool is_fine = volconf_has_maps(conf);
+	struct changed changed = { .origin = conf,
+				   .unit = is_fine ? conf->maps.grain_bytes : conf->region_bytes };
+
+	changed.map = bitmap_new((uint32_t)howmany(conf->length, changed.unit));
+	for (size_t i = 0; i < ranges->count; i++) {
+		changed_add(&changed, ranges->range[i].offset, ranges->range[i].end);
+	}
+
+	const int result = is_fine ? grains_save(log, changed.map, change, conf->maps.generation)
+				   : drl_disk_add_changes(log, changed.map);
+
+	free(changed.map);
+	return result == 0 && log->failed == 0 ? 0 : -EIO;
+}

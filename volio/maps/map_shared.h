@@ -17,6 +17,22 @@ void map_read_regions(struct drl_disk *log, uint64_t *out_generation);
  */
 int map_save_departed(struct drl_disk *log);
 
+struct map_range {
+	uint64_t offset, end; /* bytes */
+};
+
+struct map_ranges {
+	struct map_range *range; /* The owner frees it. */
+	size_t count;
+};
+
+void map_ranges_add(struct map_ranges *ranges, uint64_t offset, uint64_t end);
+/*
+ * V220: records a change of the present generation for each grain that the ranges touch. A log
+ * without change maps gets their regions into its FastResync map. Returns 0 or -EIO.
+ */
+int map_save_ranges(struct drl_disk *log, const struct map_ranges *ranges, enum map_change change);
+
 /* What returns with the plexes of a snapshot (V85). Both volumes are suspended on all nodes. */
 struct map_merge {
 	const struct volconf *snapshot;

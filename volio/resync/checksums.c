@@ -117,7 +117,7 @@ static bool unit_is_unchanged(const struct volconf *conf, const struct grain_sca
 	for (uint64_t grain = start / conf->maps.grain_bytes; grain * conf->maps.grain_bytes < end;
 	     grain++) {
 		if (grain < scan->first || grain >= scan->end ||
-		    (grain_scan_generation(scan, (uint32_t)grain) >= generation &&
+		    (grain_scan_last_use(scan, (uint32_t)grain) >= generation &&
 		     !LIFE_MUTANT(V176_WRITE))) {
 			return false;
 		}

@@ -42,7 +42,7 @@ static bool grain_predates_growth(const struct copy_need *need, uint32_t grain)
 	const struct volconf_maps *maps = &need->conf->maps;
 
 	return maps->blank != 0 &&
-	       grain_scan_generation(need->grain_scan, grain) < maps->blank_since &&
+	       grain_scan_last_use(need->grain_scan, grain) < maps->blank_since &&
 	       !LIFE_MUTANT(V116_OLD);
 }
 

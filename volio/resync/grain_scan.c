@@ -79,7 +79,7 @@ static void scan_visit(void *ctx, uint32_t first, uint32_t end, const struct map
 	for (uint32_t grain = first; grain < end; grain++) {
 		map_history_add(&read->history[grain - read->visit.first], entry);
 	}
-	if (entry->generation == MAP_NOW) {
+	if (entry->generation == MAP_NOW && entry->kind != MAP_ENTRY_KEPT) {
 		bits_put_range(read->coarse, first / region_grains, howmany(end, region_grains),
 			       true);
 	}
@@ -148,6 +148,18 @@ uint64_t grain_scan_generation(const struct grain_scan *scan, uint32_t grain)
 	uint32_t i = grain - scan->first;
 
 	return bits_get(scan->unsaved, i) ? MAP_NOW : scan->history[i].generation;
+}
+
+uint64_t grain_scan_last_use(const struct grain_scan *scan, uint32_t grain)
+{
+	uint32_t i = grain - scan->first;
+
+	return bits_get(scan->unsaved, i) ? MAP_NOW : scan->history[i].used;
+}
+
+bool grain_scan_may_differ(const struct grain_scan *scan, uint32_t grain)
+{
+	return scan->history[grain - scan->first].generation == MAP_NOW;
 }
 
 bool grain_scan_is_written(const struct grain_scan *scan, const struct volconf *conf,

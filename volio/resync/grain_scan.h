@@ -41,8 +41,12 @@ bool grain_scan_can_read(const struct volume *volume);
 void grain_scan_read(struct volume *volume, struct grain_scan *scan,
 		     void (*done)(void *ctx, int result), void *ctx);
 
-/* These two are for a grain of a scan that was read. */
+/* These are for a grain of a scan that was read. */
 uint64_t grain_scan_generation(const struct grain_scan *scan, uint32_t grain);
+/* The same without the repairs (V220). */
+uint64_t grain_scan_last_use(const struct grain_scan *scan, uint32_t grain);
+/* Returns true if the maps may have MAP_DIFFERS for it. */
+bool grain_scan_may_differ(const struct grain_scan *scan, uint32_t grain);
 bool grain_scan_is_written(const struct grain_scan *scan, const struct volconf *conf,
 			   uint32_t grain);
 

@@ -10,6 +10,7 @@
 
 #include "base/fault.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
 #include "volio/link/cluster.h"
@@ -17,6 +18,7 @@
 #include "volio/resync/context.h"
 #include "volio/resync/map_write.h"
 #include "volio/resync/reached.h"
+#include "volio/resync/repair_record.h"
 #include "volio/resync/resync.h"
 #include "volio/resync/window_size.h"
 #include "volio/resync/sync_own.h"
@@ -50,6 +52,8 @@ struct sync {
 	uint64_t attach[VX_PLEXES_MAX + 1]; /* what is copied becomes clean for these */
 	uint32_t attaches;
 	bool has_blank;
+	bool is_recorded;		/* V220: the log has the regions that were reported as out of sync, ... */
+	uint64_t recorded_generation;	/* ... in this generation */
 	char plex[VX_NAME_MAX + 1]; /* the only work is to fill this one and perhaps others */
 	struct further_plexes further;
 	struct pass turn;	    /* for a window (V52) */
@@ -289,6 +293,26 @@ static void sync_on_cancelled(void *ctx)
 	sync_copy_end(ctx, -ECANCELED);
 }
 
+static void sync_cancel_soon(struct sync *sync)
+{
+	loop_timer_set(sync->volume->group->iod->loop, &sync->cancel_timer, 0, sync_on_cancelled, sync);
+}
+
+static void sync_scan(struct sync *sync)
+{
+	struct volume *volume = sync->volume;
+
+	if (!grain_scan_counts(&sync->grain_scan, volume->conf)) {
+		sync_copy_planned(sync, NULL);
+	} else if (!grain_scan_can_read(volume)) {
+		sync_cancel_soon(sync);
+	} else {
+		grain_scan_read(volume, &sync->grain_scan, sync_on_scanned, sync);
+	}
+}
+
+static void sync_record(void *ctx, int result);
+
 static void sync_copy(struct sync *sync)
 {
 	struct volume *volume = sync->volume;
@@ -296,13 +320,39 @@ static void sync_copy(struct sync *sync)
 	sync->copying = volume->copying = true;
 	sync->is_planned = sync->copy.unreadable = false;
 	iod_job_begin(volume->group->iod, volume->group->shared); /* also while it is parked */
-	if (!grain_scan_counts(&sync->grain_scan, volume->conf)) {
-		sync_copy_planned(sync, NULL);
-	} else if (!grain_scan_can_read(volume)) {
-		loop_timer_set(volume->group->iod->loop, &sync->cancel_timer, 0, sync_on_cancelled, sync);
-	} else {
-		grain_scan_read(volume, &sync->grain_scan, sync_on_scanned, sync);
+	sync_record(sync, 0);
+}
+
+/* V220: the regions that were reported as out of sync count as changed before they are copied, and again in each generation. */
+static void sync_record(void *ctx, int result)
+{
+	struct sync *sync = ctx;
+	struct volume *volume = sync->volume;
+	const struct volconf *conf = volume->conf;
+	const uint64_t *reported = volume->differs.told;
+	const uint64_t generation = volconf_has_maps(conf) ? conf->maps.generation : conf->since;
+	struct map_ranges ranges = { 0 };
+
+	if (result != 0 || sync->core.state == RESYNC_STOPPED) {
+		sync->is_recorded = false;
+		sync_copy_end(sync, result != 0 ? result : -ECANCELED);
+		return;
 	}
+	if ((sync->is_recorded && sync->recorded_generation == generation) || reported == NULL ||
+	    bits_next(reported, 0, conf->regions) == conf->regions || !repair_record_is_needed(volume) || LIFE_MUTANT(V220_RECOVERY)) {
+		sync_scan(sync);
+		return;
+	}
+	if (!grain_scan_can_read(volume)) {
+		sync_cancel_soon(sync);
+		return;
+	}
+	for (uint32_t i = 0; (i = bits_next(reported, i, conf->regions)) < conf->regions; i++) {
+		map_ranges_add(&ranges, i * conf->region_bytes, (i + 1) * conf->region_bytes);
+	}
+	sync->is_recorded = true;
+	sync->recorded_generation = generation;
+	repair_record(volume, &ranges, MAP_REPAIRED, sync_record, sync);
 }
 
 static void sync_cleared(void *ctx)
@@ -562,6 +612,7 @@ void sync_differs(struct volume *volume, const uint64_t *map)
 	if (sync != NULL) {
 		uint32_t end = volconf_region(volume->conf, MAX(sync->plan.end, 1) - 1) + 1;
 
+		sync->is_recorded = false;
 		/* A copy that is under way for an attach leaves the other plexes as they are. */
 		if (sync->copying && sync->is_planned && !sync->plan.is_recovery &&
 		    bits_next(map, volconf_region(volume->conf, sync->copy.offset), end) < end) {

@@ -10,12 +10,14 @@
 #include "base/log.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "volio/engine/copy.h"
 #include "volio/resync/checksums.h"
 #include "volio/resync/differs.h"
 #include "volio/resync/places.h"
 #include "volio/resync/reached.h"
+#include "volio/resync/repair_record.h"
 #include "volio/resync/resync.h"
 #include "volio/resync/window_size.h"
 #include "volio/resync/sync_own.h"
@@ -25,6 +27,7 @@
 #include "volio/volume/throttle.h"
 
 #define CHECKSUM_PLACES_MAX (VX_PLACES_MAX / 4) /* The result must fit into one message. */
+#define WINDOW_UNITS (VX_WINDOW_BYTES / CHECKSUM_UNIT_BYTES + 2)
 
 struct verify {
 	struct volume *volume;
@@ -45,6 +48,9 @@ struct verify {
 	uint64_t *regions; /* with any of them */
 	uint64_t *mismatched; /* those in which plexes that could be read have different data */
 	uint32_t differs[VX_WINDOW_BYTES / VX_BLOCK];
+	uint64_t recorded[howmany(WINDOW_UNITS, 64)]; /* V220: the units of this window that the log has as different */
+	uint64_t differs_until;	 /* the end of the last difference that has stayed */
+	bool has_scan;		 /* grain_scan is that of this window */
 	struct loop_timer timer, retry_timer, cancel_timer;
 	uint64_t started_ms, told_ms, compared;
 	struct rate rate;
@@ -294,19 +300,113 @@ static void verify_on_stored(void *ctx, int result)
 	verify_compare_end(ctx, 0);
 }
 
-static void verify_compared(struct lane_call *call)
+static void verify_compare_planned(struct verify *verify, const struct grain_scan *grain_scan);
+static void verify_on_scanned(void *ctx, int result);
+
+static void verify_store(void *ctx, int result)
 {
-	struct verify *verify = (struct verify *)((char *)call - offsetof(struct verify, compare));
+	struct verify *verify = ctx;
 	struct volume *volume = verify->volume;
 
-	if (call->result == 0 && verify->compare.unit != NULL) {
+	(void)result; /* Grains that still count as different only cost copies. */
+	if (verify->compare.unit != NULL) {
 		checksums_record(&verify->checksums, verify->generation, &verify->compare, verify->compare.votes);
 	}
-	if (call->result == 0 && verify->core.state != RESYNC_STOPPED && verify->checksums.is_changed &&
+	if (verify->core.state != RESYNC_STOPPED && verify->checksums.is_changed &&
 	    verify->plan.end == volume->conf->length && grain_scan_can_read(volume)) {
 		checksums_load(&verify->checksums, volume, CHECKSUMS_NO_BLOCK, verify_on_stored, verify);
 	} else {
+		verify_compare_end(verify, 0);
+	}
+}
+
+static uint32_t verify_unit_index(const struct verify *verify, uint64_t offset)
+{
+	return (uint32_t)(offset / CHECKSUM_UNIT_BYTES - verify->compare.offset / CHECKSUM_UNIT_BYTES);
+}
+
+static bool verify_block_differs(const struct verify *verify, uint64_t offset)
+{
+	return verify->differs[(offset - verify->compare.offset) / VX_BLOCK] != 0;
+}
+
+/* V220: the grains that were compared to their end, and have no difference left, stop counting as different. */
+static void verify_settle(struct verify *verify)
+{
+	struct volume *volume = verify->volume;
+	const struct copy_job *job = &verify->compare;
+	const uint64_t grain_bytes = volume->conf->maps.grain_bytes;
+	struct map_ranges equal = { 0 };
+	bool was_recorded = false;
+
+	for (uint32_t i = 0; i < job->extents && verify->has_scan && grain_scan_counts(&verify->grain_scan, volume->conf); i++) {
+		for (uint64_t at = job->extent[i].offset; at < job->extent[i].end; at += VX_BLOCK) {
+			const uint32_t unit = verify_unit_index(verify, at);
+			const uint64_t start = at - at % grain_bytes, end = at + VX_BLOCK;
+
+			if (verify_block_differs(verify, at) && (job->unit == NULL || job->unit[unit].verdict != COPY_REPAIRED)) {
+				verify->differs_until = MAX(verify->differs_until, end);
+			}
+			was_recorded |= bits_get(verify->recorded, unit) && verify_block_differs(verify, at);
+			if (end % grain_bytes != 0 && end < volume->conf->length) {
+				continue;
+			}
+			if ((was_recorded || grain_scan_may_differ(&verify->grain_scan, (uint32_t)(at / grain_bytes))) &&
+			    (verify->differs_until <= start || LIFE_MUTANT(V220_LASTS)) && !LIFE_MUTANT(V220_EQUAL)) {
+				map_ranges_add(&equal, start, end);
+			}
+			was_recorded = false;
+		}
+	}
+	if (equal.count > 0 && verify->core.state != RESYNC_STOPPED && grain_scan_can_read(volume)) {
+		repair_record(volume, &equal, MAP_REPAIRED, verify_store, verify);
+	} else {
+		free(equal.range);
+		verify_store(verify, 0);
+	}
+}
+
+/* The window is compared again only if a vote may repair something. */
+static void verify_on_recorded(void *ctx, int result)
+{
+	struct verify *verify = ctx;
+
+	if (result != 0 || verify->core.state == RESYNC_STOPPED) {
+		verify_compare_end(verify, -ECANCELED);
+	} else if (verify->compare.votes || verify->compare.unit != NULL) {
+		verify_compare_planned(verify, verify->has_scan ? &verify->grain_scan : NULL);
+	} else {
+		verify_settle(verify);
+	}
+}
+
+/* V220: a difference is in the log before a vote changes a plex. */
+static void verify_compared(struct lane_call *call)
+{
+	struct verify *verify = (struct verify *)((char *)call - offsetof(struct verify, compare));
+	const struct copy_job *job = &verify->compare;
+	struct map_ranges found = { 0 };
+
+	if (call->result != 0) {
 		verify_compare_end(verify, call->result);
+		return;
+	}
+	for (uint64_t at = job->offset; job->recorded != NULL && at < job->offset + job->length; at += VX_BLOCK) {
+		if (verify_block_differs(verify, at) && !bits_get(job->recorded, verify_unit_index(verify, at))) {
+			map_ranges_add(&found, at, at + VX_BLOCK);
+		}
+	}
+	for (size_t i = 0; i < found.count; i++) {
+		bits_put_range(verify->recorded, verify_unit_index(verify, found.range[i].offset),
+			       verify_unit_index(verify, found.range[i].end - 1) + 1, true);
+	}
+	if (found.count == 0) {
+		verify_settle(verify);
+	} else if (verify->core.state != RESYNC_STOPPED && grain_scan_can_read(verify->volume) && repair_record_is_needed(verify->volume)) {
+		repair_record(verify->volume, &found, MAP_DIFFERS, verify_on_recorded, verify);
+	} else {
+		free(found.range);
+		verify_compare_end(verify, -ECANCELED);
 	}
 }
 
@@ -316,7 +416,6 @@ static uint64_t verify_window_bytes(const struct volconf *conf)
 	return conf->checksums.generation != 0 ? roundup(conf->pace.most, CHECKSUM_UNIT_BYTES) : conf->pace.most;
 }
 
-static void verify_on_scanned(void *ctx, int result);
 static void verify_on_cancelled(void *ctx);
 
 static void verify_compare_planned(struct verify *verify, const struct grain_scan *grain_scan)
@@ -334,6 +433,8 @@ static void verify_compare_planned(struct verify *verify, const struct grain_sca
 	verify->compare.offset = plan->extents > 0 ? plan->extent[0].offset : plan->end;
 	verify->compare.length = plan->end - verify->compare.offset;
 	verify->compare.unit = NULL;
+	verify->compare.recorded = repair_record_is_needed(volume) && !LIFE_MUTANT(V220_FOUND) ? verify->recorded : NULL;
+	verify->has_scan = grain_scan != NULL;
 	verify->has_checksums |= conf->checksums.generation != 0;
 	if (grain_scan != NULL && conf->checksums.generation != 0 && plan->extents > 0) {
 		const uint64_t block = verify->compare.offset / CHECKSUM_BLOCK_COVERS_BYTES;
@@ -382,6 +483,7 @@ static void verify_compare(struct verify *verify)
 	struct volume *volume = verify->volume;
 
 	verify->comparing = true;
+	memset(verify->recorded, 0, sizeof(verify->recorded));
 	if (!grain_scan_counts(&verify->grain_scan, volume->conf)) {
 		verify_compare_planned(verify, NULL);
 	} else if (!grain_scan_can_read(volume)) {

@@ -4,8 +4,10 @@
  * until that has ended.
  */
 #include "base/format/checksum_size.h"
+#include "base/format/cow_size.h"
 #include "base/errors.h"
 #include "base/id.h"
+#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
@@ -117,6 +119,16 @@ int plan_volume_verify(struct plan_work *work)
 	return verify_set_options(work, vol) ?: plan_pace(work, vol);
 }
 
+/* V221: a snapshot that shares a block with the volume may show other data from now on. */
+static void snapshots_note_repair(Vx__Config *config, uint64_t vol_rid)
+{
+	for_each_volume (vol, config) {
+		if (volume_is_cached(vol) && vol->link->source_rid == vol_rid) {
+			vol->link->was_repaired = !LIFE_MUTANT(V221_REPAIRED);
+		}
+	}
+}
+
 int plan_verified(const Vx__Config *config, uint64_t vol_rid, uint64_t number, const Vx__Scrub *result,
 		  struct plan **out_plan)
 {
@@ -131,6 +143,9 @@ int plan_verified(const Vx__Config *config, uint64_t vol_rid, uint64_t number, c
 	}
 	after = proto_clone(config);
 	if (result != NULL) {
+		if (result->places > 0 || scrub_has_left_differences(vol->scrub)) {
+			snapshots_note_repair(after, vol_rid);
+		}
 		proto_free(config_vol_rid(after, vol_rid)->scrub);
 		config_vol_rid(after, vol_rid)->scrub = proto_clone(result);
 		/* V177: the next comparison of everything stays due until one has ended. */
