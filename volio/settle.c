@@ -16,6 +16,7 @@
 
 #include "base/process/daemon.h"
 #include "base/errors.h"
+#include "base/file_sum.h"
 #include "base/limits.h"
 #include "base/loop.h"
 #include "base/paths.h"
@@ -26,6 +27,7 @@
 #include "volio/os/mounts.h"
 #include "volio/front/device/place.h"
 
+#define SETTLE_LIST_MAX (4 * 1024 * 1024)
 #define SETTLE_POLL_US 20000
 #define SETTLE_MOUNTS_MAX 4096
 
@@ -121,7 +123,8 @@ static void settle_links(void)
 /* A disk that cannot be looked at may have I/O in flight. */
 static int settle_disks(uint64_t end_ms, char *out_reason)
 {
-	char path[PATH_MAX], line[PATH_MAX];
+	char path[PATH_MAX], line[PATH_MAX], *text;
+	size_t length;
 	int locks = settle_locks(end_ms);
 	int rc = 0;
 
@@ -133,17 +136,24 @@ static int settle_disks(uint64_t end_ms, char *out_reason)
 	}
 	settle_list_path(path, sizeof(path));
 
-	FILE *file = fopen(path, "re");
+	int loaded = file_sum_load(path, SETTLE_LIST_MAX, &text, &length);
 
-	if (file == NULL) {
+	if (loaded == -VX_E_CORRUPT) {
+		snprintf(out_reason, VX_REASON_MAX,
+			 "I/O of a vxiod that was killed may not be over: its list of disks %.200s is "
+			 "damaged (restart this node)",
+			 path);
+		return loaded;
+	}
+	if (loaded != 0) {
 		return 0;
 	}
-	while (rc == 0 && fgets(line, sizeof(line), file) != NULL) {
-		line[strcspn(line, "\n")] = '\0';
+	for (char *rest = text; rc == 0 && rest != NULL && *rest != '\0';) {
+		snprintf(line, sizeof(line), "%s", strsep(&rest, "\n"));
 		rc = strncmp(line, SETTLE_LOCKED, strlen(SETTLE_LOCKED)) == 0 ? locks :
 									      settle_unlocked_disk(line);
 	}
-	fclose(file);
+	free(text);
 	if (rc == 0) {
 		(void)unlink(path);
 	} else if (rc == -ENOLCK) {

@@ -6,15 +6,19 @@
 #include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "base/file_sum.h"
 #include "base/log.h"
 #include "base/loop.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
 #include "cpg/node/restart.h"
+
+#define ABORTS_BYTES_MAX (2 * VX_REASON_MAX)
 
 struct aborts {
 	struct restart restart;
@@ -38,26 +42,27 @@ static void aborts_read(struct aborts *out)
 {
 	char path[PATH_MAX];
 	struct aborts read = { 0 };
-	FILE *file;
+	char *text;
+	size_t length;
+	int used = 0;
 
 	aborts_path(path);
-	file = fopen(path, "re");
 	*out = read;
-	if (file == NULL) {
+	if (file_sum_load(path, ABORTS_BYTES_MAX, &text, &length) != 0) {
 		return;
 	}
-	if (fscanf(file, "%u %" SCNu64 " %" SCNu64 "\n", &read.restart.count, &read.restart.first_ms,
-		   &read.restart.last_ms) == 3 &&
-	    fgets(read.reason, sizeof(read.reason), file) != NULL) {
-		read.reason[strcspn(read.reason, "\n")] = '\0';
+	if (sscanf(text, "%u %" SCNu64 " %" SCNu64 "\n%n", &read.restart.count, &read.restart.first_ms,
+		   &read.restart.last_ms, &used) == 3 &&
+	    text[used] != '\0') {
+		snprintf(read.reason, sizeof(read.reason), "%.*s", (int)strcspn(text + used, "\n"), text + used);
 		*out = read;
 	}
-	fclose(file);
+	free(text);
 }
 
 void aborts_note(const char *reason)
 {
-	char path[PATH_MAX];
+	char path[PATH_MAX], text[ABORTS_BYTES_MAX];
 	struct aborts aborts;
 	FILE *file;
 
@@ -66,8 +71,9 @@ void aborts_note(const char *reason)
 	aborts_path(path);
 	file = fopen(path, "we");
 	if (file != NULL) {
-		fprintf(file, "%u %" PRIu64 " %" PRIu64 "\n%s\n", aborts.restart.count, aborts.restart.first_ms,
-			aborts.restart.last_ms, reason);
+		snprintf(text, sizeof(text), "%u %" PRIu64 " %" PRIu64 "\n%.*s\n", aborts.restart.count, aborts.restart.first_ms,
+			 aborts.restart.last_ms, VX_REASON_MAX, reason);
+		(void)file_sum_write(file, text, strlen(text));
 	}
 	if (file == NULL || fclose(file) != 0) {
 		log_warning("cannot write %s: %m", path);

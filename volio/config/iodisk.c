@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "base/errors.h"
+#include "base/file_sum.h"
 #include "base/limits.h"
 #include "base/log.h"
 #include "base/paths.h"
@@ -141,7 +142,9 @@ static int iodisk_list_write(const struct iodisk_set *set)
 	settle_list_path(path, sizeof(path));
 	snprintf(fresh, sizeof(fresh), "%s.new", path);
 
-	FILE *file = fopen(fresh, "we");
+	char *text = NULL;
+	size_t length = 0;
+	FILE *file = open_memstream(&text, &length);
 
 	if (file == NULL) {
 		return -errno;
@@ -152,7 +155,13 @@ static int iodisk_list_write(const struct iodisk_set *set)
 			fprintf(file, "%s%s\n", disk->lock_error == 0 ? SETTLE_LOCKED : "", disk->path);
 		}
 	}
-	if (fclose(file) != 0 || rename(fresh, path) != 0) {
+	file = fclose(file) == 0 ? fopen(fresh, "we") : NULL;
+
+	/* The resource agent tests whether the file is empty. */
+	bool is_written = file != NULL && (length == 0 || file_sum_write(file, text, length));
+
+	free(text);
+	if (file == NULL || fclose(file) != 0 || !is_written || rename(fresh, path) != 0) {
 		int rc = -errno;
 
 		(void)unlink(fresh);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Messages 2100 to 2119 of the catalogue (messages.h): vxbackup. */
+/* Messages 2100 to 2118 of the catalogue (messages.h): vxbackup. */
 #ifndef VX_VXCONFIGD_API_MESSAGES_BACKUP_H
 #define VX_VXCONFIGD_API_MESSAGES_BACKUP_H
 

@@ -10,6 +10,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/errors.h"
+#include "base/file_sum.h"
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/proto.h"
@@ -68,7 +70,7 @@ static bool group_notes_write(const struct configd *configd, const Vx__CfgState 
 	}
 	group_notes_path(configd, ".new", temporary, sizeof(temporary));
 	file = fopen(temporary, "we");
-	written = file != NULL && fwrite(data, 1, length, file) == length;
+	written = file != NULL && file_sum_write(file, data, length);
 	if (!written) {
 		log_warning("cannot write %s: %m", temporary);
 	}
@@ -109,18 +111,18 @@ bool group_notes_exist(const struct configd *configd)
 Vx__CfgState *group_notes_read(struct configd *configd)
 {
 	char path[PATH_MAX];
-	uint8_t *data = proto_grow(NULL, 0, NOTES_MAX);
+	char *data = NULL;
+	size_t length = 0;
 	Vx__CfgState *notes = NULL;
 
 	group_notes_path(configd, "", path, sizeof(path));
 
-	FILE *file = fopen(path, "re");
+	int error = file_sum_load(path, NOTES_MAX, &data, &length);
 
-	if (file != NULL) {
-		size_t length = fread(data, 1, NOTES_MAX, file);
-
-		notes = vx__cfg_state__unpack(NULL, length, data);
-		fclose(file);
+	if (error == 0) {
+		notes = vx__cfg_state__unpack(NULL, length, (uint8_t *)data);
+	} else if (error == -VX_E_CORRUPT) {
+		log_warning("%s is damaged, and is not used", path);
 	}
 	free(data);
 	if (notes != NULL &&

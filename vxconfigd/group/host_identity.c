@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/errors.h"
+#include "base/file_sum.h"
 #include "base/id.h"
 #include "base/log.h"
 #include "base/mutant.h"
@@ -21,26 +22,26 @@
 
 struct id_store {
 	struct worker_job job;
-	char path[PATH_MAX], text[NUMBER_TEXT_SIZE];
+	char path[PATH_MAX], text[FILE_SUM_VALUE_FILE_SIZE];
 	int error;
 };
 
-static uint64_t id_read(void)
+/* Returns 0 if there is none. */
+static uint64_t id_read(bool *out_has_checksum)
 {
-	char path[PATH_MAX], text[NUMBER_TEXT_SIZE] = "";
+	char path[PATH_MAX], text[FILE_SUM_VALUE_SIZE];
 
 	snprintf(path, sizeof(path), "%s/" PATH_HOST_ID, path_state_dir());
 
-	FILE *file = fopen(path, "re");
+	const int result = file_sum_load_value(path, text);
 
-	if (file == NULL) {
-		return 0;
+	if (result == -VX_E_CORRUPT) {
+		log_warning("%s is damaged, so this host gets a new identity, and knows its "
+			    "private disk groups only by its name",
+			    path);
 	}
-
-	bool is_read = fgets(text, sizeof(text), file) != NULL;
-
-	(void)fclose(file);
-	return is_read ? strtoull(text, NULL, 16) : 0;
+	*out_has_checksum = result == FILE_SUM_GOOD;
+	return result >= 0 ? strtoull(text, NULL, 16) : 0;
 }
 
 /* A symbolic link holds it, because a full run directory still has room for one. */
@@ -68,12 +69,13 @@ static uint64_t holder_load(void)
 
 void host_identity_load(struct host_identity *out_identity)
 {
-	uint64_t id = id_read();
+	bool has_checksum = false;
+	uint64_t id = id_read(&has_checksum);
 
 	*out_identity =
 		(struct host_identity){ .id = id != 0 ? id : id_make_u64(),
 					.holder = LIFE_MUTANT(D41_HOLDER) ? 1 : holder_load(),
-					.is_stored = id != 0 };
+					.is_stored = id != 0 && has_checksum };
 }
 
 static void store_run(struct worker_job *job)
@@ -102,10 +104,12 @@ void host_identity_store(struct host_identity *identity, struct worker *worker)
 	}
 
 	struct id_store *store = record_alloc(1, sizeof(*store));
+	char number[NUMBER_TEXT_SIZE];
 
 	identity->is_stored = true;
 	store->job = (struct worker_job){ .run = store_run, .done = store_done };
 	snprintf(store->path, sizeof(store->path), "%s/" PATH_HOST_ID, path_state_dir());
-	snprintf(store->text, sizeof(store->text), "%016" PRIx64 "\n", identity->id);
+	snprintf(number, sizeof(number), "%016" PRIx64, identity->id);
+	file_sum_format_value(number, store->text);
 	worker_submit(worker, store->path, &store->job);
 }

@@ -7,27 +7,26 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/errors.h"
+#include "base/file_sum.h"
 #include "base/limits.h"
+#include "base/log.h"
 #include "base/paths.h"
 #include "base/text.h"
 
-static char site[VX_NAME_MAX + 2];
+static char site[FILE_SUM_VALUE_SIZE];
 
 void node_site_load(void)
 {
 	char path[PATH_MAX];
 
 	snprintf(path, sizeof(path), "%s/" PATH_SITE, path_state_dir());
-
-	FILE *file = fopen(path, "re");
-
-	if (file == NULL) {
-		return;
+	site[0] = '\0';
+	if (file_sum_load_value(path, site) == -VX_E_CORRUPT) {
+		log_warning("%s is damaged, so this node has no site; set it again with: vxdctl "
+			    "set site=NAME",
+			    path);
 	}
-	if (fgets(site, sizeof(site), file) != NULL) {
-		site[strcspn(site, "\n")] = '\0';
-	}
-	fclose(file);
 	if (strlen(site) > VX_NAME_MAX || !text_is_plain(site)) {
 		site[0] = '\0';
 	}
@@ -41,7 +40,7 @@ const char *node_site(void)
 /* The site only steers reads, so the main thread does not wait for a flush. */
 int node_site_set(const char *name)
 {
-	char path[PATH_MAX];
+	char path[PATH_MAX], text[FILE_SUM_VALUE_FILE_SIZE];
 
 	snprintf(path, sizeof(path), "%s/" PATH_SITE, path_state_dir());
 
@@ -50,7 +49,8 @@ int node_site_set(const char *name)
 	if (file == NULL) {
 		return -errno;
 	}
-	fprintf(file, "%s\n", name);
+	file_sum_format_value(name, text);
+	fputs(text, file);
 	if (fclose(file) != 0) {
 		return -errno;
 	}

@@ -41,7 +41,7 @@ echo "# a new name, and a clone"
 check "a gets a new name, and restarts vxconfigd" on a sh -ec "hostname a.example.org; vxconfigd -k"
 wait_for 20 "... and can still change the group" on a vxvol -g data set comment=renamed vol1
 check "b becomes a clone of a" on b sh -ec "hostname a.example.org; mkdir -p /var/lib/vxha
-	echo $(on a cat /var/lib/vxha/hostid) >/var/lib/vxha/hostid"
+	echo $(on a head -1 /var/lib/vxha/hostid) >/var/lib/vxha/hostid"
 check "b starts" host_start b
 check "b cannot import the group" fails_with 'V-80-1-1756 ' b vxdg import data
 check "... and has not taken it at its start" not on b test -e $V

@@ -112,6 +112,7 @@
 	X(RESIZE_NOT_SHOWN, 1160, ERROR, TIMEOUT, \
 	  "Volume %s: has grown, but %s does not show the new length (before Linux 6.16, ublk does so only after " \
 	  "its last user has closed it); then repeat the command with the length %llu to grow the file system") \
+	X(FILE_DAMAGED, 2119, ERROR, CORRUPT, "%s: is cut short or does not match its checksum; %s") \
 	X(FILE_UNREADABLE, 1370, ERROR, NOTFOUND, "%s: cannot be read: %s") \
 	X(FILE_UNWRITABLE, 1371, ERROR, DISKIO, "%s: cannot be written: %s") \
 	X(DESCRIPTION_SYNTAX, 1372, ERROR, SYNTAX, "%s: %s") \

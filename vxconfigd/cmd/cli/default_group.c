@@ -10,6 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/errors.h"
+#include "base/file_sum.h"
 #include "base/paths.h"
 #include "base/proto.h"
 #include "base/text.h"
@@ -63,42 +65,43 @@ int default_group_get(const char *tool, bool node_only, FILE *err,
 		      char out_name[DEFAULT_GROUP_SIZE])
 {
 	const char *variable = node_only ? NULL : getenv(VARIABLE);
-	char line[2 * DEFAULT_GROUP_SIZE];
+	char line[FILE_SUM_VALUE_SIZE];
 	char path[PATH_MAX];
-	FILE *file;
 
 	out_name[0] = '\0';
 	if (variable != NULL && variable[0] != '\0' && strcmp(variable, ALIAS) != 0) {
 		return name_take(tool, VARIABLE, variable, err, out_name);
 	}
 	file_path(path);
-	file = fopen(path, "re");
-	if (file == NULL) {
-		return errno == ENOENT
+
+	const int result = file_sum_load_value(path, line);
+
+	if (result == -VX_E_CORRUPT) {
+		return complain(err, tool, SAY_FILE_DAMAGED, path,
+				"set the default disk group again with: vxdctl defaultdg GROUP");
+	}
+	if (result < 0) {
+		return result == -ENOENT
 			       ? 0
-			       : complain(err, tool, SAY_FILE_UNREADABLE, path, strerror(errno));
+			       : complain(err, tool, SAY_FILE_UNREADABLE, path, strerror(-result));
 	}
-	if (fgets(line, sizeof(line), file) == NULL) {
-		line[0] = '\0';
-	}
-	fclose(file);
-	line[strcspn(line, "\n")] = '\0';
 	return name_take(tool, path, line, err, out_name);
 }
 
 /* Returns 0 or an errno. A reader gets either the old name or the new one. */
 static int file_replace(const char *path, const char *name)
 {
-	char temporary[PATH_MAX + 8];
+	char temporary[PATH_MAX + 8], text[FILE_SUM_VALUE_FILE_SIZE];
 	int error = 0;
 	int fd;
 
 	snprintf(temporary, sizeof(temporary), "%s.XXXXXX", path);
+	file_sum_format_value(name, text);
 	fd = mkstemp(temporary);
 	if (fd < 0) {
 		return errno;
 	}
-	if (fchmod(fd, 0644) != 0 || dprintf(fd, "%s\n", name) < 0 || fsync(fd) != 0 ||
+	if (fchmod(fd, 0644) != 0 || dprintf(fd, "%s", text) < 0 || fsync(fd) != 0 ||
 	    rename(temporary, path) != 0) {
 		error = errno;
 		unlink(temporary);

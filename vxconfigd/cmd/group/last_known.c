@@ -6,27 +6,24 @@
 #include <stdbool.h>
 #include <stdio.h>
 
+#include "base/file_sum.h"
 #include "base/paths.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/heap.h"
 
-#define NOTES_MAX (64 * 1024)
+#define NOTES_MAX (4 * 1024 * 1024)
 
 static Vx__CfgState *last_known_read(const char *name)
 {
 	char path[PATH_MAX];
 	Vx__CfgState *notes = NULL;
-	FILE *file;
+	char *data = NULL;
+	size_t length = 0;
 
 	snprintf(path, sizeof(path), "%s/%s", path_run_dir(), name);
-	file = fopen(path, "re");
-	if (file != NULL) {
-		uint8_t *data = heap_zero(1, NOTES_MAX);
-		size_t length = fread(data, 1, NOTES_MAX, file);
-
-		notes = vx__cfg_state__unpack(NULL, length, data);
+	if (file_sum_load(path, NOTES_MAX, &data, &length) == 0) {
+		notes = vx__cfg_state__unpack(NULL, length, (uint8_t *)data);
 		free(data);
-		fclose(file);
 	}
 	return notes;
 }
