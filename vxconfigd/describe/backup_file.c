@@ -12,6 +12,7 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+#include "base/file_sum.h"
 #include "base/limits.h"
 #include "base/model/own_name.h"
 #include "base/paths.h"
@@ -191,10 +192,16 @@ int backup_file_save(const char *path, const Vx__Config *config, const Vx__Descr
 	if (out == NULL) {
 		return -errno;
 	}
+	fputs("# " FILE_SUM_BLANK "; remove this line if you edit the file.\n", out); /* D70 */
 	description_write_backup(config, head, style, out);
 	error = ferror(out) ? -ENOMEM : 0;
 	error = fclose(out) != 0 ? -ENOMEM : error;
-	error = error == 0 ? backup_file_write(path, text, length) : error;
+	if (error == 0) {
+		/* A copy through a shell's variable would lose an empty last line. */
+		length -= text[length - 2] == '\n';
+		file_sum_fill(text, length);
+		error = backup_file_write(path, text, length);
+	}
 	free(text);
 	return error;
 }

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/errors.h"
+#include "base/file_sum.h"
 #include "base/limits.h"
 #include "base/model/own_name.h"
 #include "base/proto.h"
@@ -40,6 +41,20 @@ static int file_load(const char *path, size_t limit, char **out_text, size_t *ou
 	return error;
 }
 
+/* D70. A caller with a stream for errors reports an empty text as one without records. */
+static int text_check(const char *tool, const char *path, const char *text, size_t length,
+		      FILE *err)
+{
+	if ((length == 0 && err != NULL) || file_sum_check(text, length) != FILE_SUM_BAD) {
+		return 0;
+	}
+	return err != NULL
+		       ? complain(err, tool, SAY_FILE_DAMAGED, path,
+				  "use another node's backup or an older one (vxconfigbackup "
+				  "list), or, if you have edited the file, remove its first line")
+		       : vx_exit_code(-VX_E_CORRUPT);
+}
+
 int catalog_read(const char *tool, const char *path, FILE *err, Vx__Description **out_description)
 {
 	const char *shown = strcmp(path, "-") == 0 ? "standard input" : path;
@@ -53,12 +68,30 @@ int catalog_read(const char *tool, const char *path, FILE *err, Vx__Description 
 			       ? complain(err, tool, SAY_FILE_UNREADABLE, shown, strerror(-error))
 			       : vx_exit_code(error);
 	}
+
+	const int exit_code = text_check(tool, shown, text, length, err);
+
+	if (exit_code != 0) {
+		free(text);
+		return exit_code;
+	}
 	error = description_parse(text, length, out_description, reason);
 	free(text);
 	if (error != 0 && err != NULL) {
 		return complain(err, tool, SAY_DESCRIPTION_SYNTAX, shown, reason);
 	}
 	return vx_exit_code(error);
+}
+
+bool catalog_is_damaged(const char *path)
+{
+	size_t length = 0;
+	char *text = NULL;
+	const bool is_damaged = file_load(path, VX_DESCRIPTION_MAX, &text, &length) == 0 &&
+				file_sum_check(text, length) == FILE_SUM_BAD;
+
+	free(text);
+	return is_damaged;
 }
 
 Vx__Description *catalog_read_head(const char *path)
@@ -87,9 +120,13 @@ int catalog_copy(const char *tool, const char *from, const char *to, FILE *err)
 	if (error != 0) {
 		return complain(err, tool, SAY_FILE_UNREADABLE, from, strerror(-error));
 	}
-	error = backup_file_write(to, text, length);
+
+	const int exit_code = text_check(tool, from, text, length, err);
+
+	error = exit_code == 0 ? backup_file_write(to, text, length) : 0;
 	free(text);
-	return error != 0 ? complain(err, tool, SAY_FILE_UNWRITABLE, to, strerror(-error)) : 0;
+	return error != 0 ? complain(err, tool, SAY_FILE_UNWRITABLE, to, strerror(-error))
+			  : exit_code;
 }
 
 int catalog_groups(const char *root, struct catalog_groups *out_groups)
@@ -127,7 +164,11 @@ static bool directory_is_group(const char *directory, const char *word,
 	for (size_t i = 0; strstr(strrchr(directory, '/'), word) != NULL && i < files->count; i++) {
 		Vx__Description *head = catalog_read_head(files->file[i].path);
 
-		if (head != NULL) {
+		/* The head of a damaged backup counts only if the group has no other. */
+		if (head != NULL && i + 1 < files->count &&
+		    catalog_is_damaged(files->file[i].path)) {
+			proto_free(head);
+		} else if (head != NULL) {
 			bool matches = catalog_is_backup_of(description_group(head), word);
 
 			snprintf(out_dgid, VX_WORD_MAX, "%s", description_group(head)->dgid);

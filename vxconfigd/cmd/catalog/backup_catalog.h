@@ -14,6 +14,8 @@ Vx__Request catalog_flush_request(void);
 
 /* Parses a file; "-" is the standard input. err may be NULL. */
 int catalog_read(const char *tool, const char *path, FILE *err, Vx__Description **out_description);
+/* D70: returns true if the file does not match its checksum. */
+bool catalog_is_damaged(const char *path);
 /* Returns the head of a backup, with the group's record; NULL if it cannot be read. */
 Vx__Description *catalog_read_head(const char *path);
 int catalog_copy(const char *tool, const char *from, const char *to, FILE *err);

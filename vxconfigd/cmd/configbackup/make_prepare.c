@@ -84,12 +84,17 @@ const char *make_select_volumes(Vx__Description *description, char *const *name,
 	return missing;
 }
 
-Vx__Description *make_find_backup(const struct backup_files *backups, const char *name)
+Vx__Description *make_find_backup(const struct backup_files *backups, const char *name,
+				  const char **out_damaged)
 {
 	for (size_t i = 0; i < backups->count; i++) {
 		Vx__Description *backup = NULL;
 
 		if (catalog_read(TOOL, backups->file[i].path, NULL, &backup) != 0) {
+			if (catalog_is_damaged(backups->file[i].path)) {
+				*out_damaged = backups->file[i].path;
+				return NULL;
+			}
 			continue;
 		}
 		for (size_t k = 0; k < backup->n_item; k++) {
@@ -190,6 +195,10 @@ int make_check_history(Vx__Description *description, const struct backup_files *
 		if (catalog_read(TOOL, file->path, NULL, &backup) == 0) {
 			history_add_backup(&history, backup);
 			proto_free(backup);
+		} else if (!force && catalog_is_damaged(file->path)) {
+			exit_code = complain(
+				err, TOOL, SAY_FILE_DAMAGED, file->path,
+				"it may show that the space was used since; -f goes on without it");
 		}
 	}
 	for (size_t i = 0; i < history.index.count; i++) {

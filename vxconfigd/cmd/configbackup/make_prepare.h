@@ -14,8 +14,10 @@
  */
 const char *make_select_volumes(Vx__Description *description, char *const *name, size_t count);
 
-/* Returns the newest backup that has that volume, or NULL. The caller frees it. */
-Vx__Description *make_find_backup(const struct backup_files *backups, const char *name);
+/* Returns the newest backup that has that volume, or NULL. The caller frees it. It stops, and sets
+ * *out_damaged, at a damaged file, which may have a later state (D70). */
+Vx__Description *make_find_backup(const struct backup_files *backups, const char *name,
+				  const char **out_damaged);
 
 /*
  * Marks each plex as stale that the backups show to be outdated (V83). Returns 0, or the exit code

@@ -104,7 +104,10 @@ static void report_add(struct report *report, const char *path, FILE *err)
 {
 	Vx__Description *head = catalog_read_head(path);
 
-	if (head == NULL) {
+	if (head != NULL && catalog_is_damaged(path)) {
+		complain(err, TOOL, SAY_FILE_DAMAGED, path,
+			 "remove it, or, if you have edited it, its first line");
+	} else if (head == NULL) {
 		complain(err, TOOL, SAY_FILE_UNREADABLE, path, "it does not begin like a backup");
 	} else if (report_wants(report, description_group(head))) {
 		(report->output.list != NULL ? report_add_json : report_add_row)(report, head,

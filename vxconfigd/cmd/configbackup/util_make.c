@@ -84,8 +84,14 @@ static int make_read_backups(const Vx__Request *request, const struct backup_fil
 
 	*out_description = all;
 	for (size_t i = 0; i < request->n_operand; i++) {
-		Vx__Description *backup = make_find_backup(backups, request->operand[i]);
+		const char *damaged = NULL;
+		Vx__Description *backup = make_find_backup(backups, request->operand[i], &damaged);
 
+		if (damaged != NULL) {
+			return complain(err, request->tool, SAY_FILE_DAMAGED, damaged,
+					"use another node's backups, or remove the file to go by "
+					"an older one");
+		}
 		if (backup == NULL ||
 		    make_select_volumes(backup, &request->operand[i], 1) != NULL) {
 			proto_free(backup);
