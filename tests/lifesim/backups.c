@@ -174,6 +174,21 @@ WRAP(bool, image_write_changes, struct image_work *work, const struct diff_range
 	return is_read;
 }
 
+/* Each image has all the data of its volume. */
+WRAP(bool, image_chain_open, struct image_work *work, const char *directory, char *const *file,
+     size_t count)
+{
+	(void)work, (void)directory, (void)file, (void)count;
+	return true;
+}
+
+/* The first transfer finds out. */
+WRAP(bool, image_export_is_writable, struct image_work *work)
+{
+	(void)work;
+	return true;
+}
+
 WRAP(bool, image_restore, struct image_work *work)
 {
 	struct model_volume *target = model_named(work->volume);

@@ -4,6 +4,7 @@
 #
 # vxbackup takes a full backup when its chain is broken (V185, V202), and no failure costs an earlier backup (V186).
 # An unfinished restore is not served (V203), a backup keeps no node (V204), and an earlier volume keeps its backups (V205).
+# The rotation proves all that stays (V222), and a restore that cannot begin changes no volume (V223).
 #
 #	a, b: both see the directory of the backups		data/one with change maps, data/two without
 # shellcheck source=tests/lab/testlib.sh
@@ -61,7 +62,7 @@ settings_of() {
 }
 
 forget_mirrors() {	# forget_mirrors BACKUP-DIRECTORY: as release 0.4.0 wrote it
-	jq '.volumes[] |= (.mirrors = 0 | del(.logs, .columns, .layered, .sector_bytes, .grain_bytes))' "$1/backup.json" >"$WORK/old.json" &&
+	jq 'del(.checksum) | .volumes[] |= (.mirrors = 0 | del(.logs, .columns, .layered, .sector_bytes, .grain_bytes))' "$1/backup.json" >"$WORK/old.json" &&
 		cp "$WORK/old.json" "$1/backup.json"
 }
 
@@ -209,6 +210,14 @@ check "a layered volume, one with a detached mirror, and one with a snapshot mir
 check "a backup records their mirrors" makes a '[.volumes[].mirrors] == [2, 3, 1]' -g data layered three single
 check "... and their restore has no warning" restore_knows_mirrors restore "$BACKUPS" layered=layered2 three=three2 single=single2
 check "... and gives them as many" eval 'has_mirrors layered2 2 && has_mirrors three2 3 && has_mirrors single2 1'
+rm "$WORK/bin/qemu-io"
+printf '#!/bin/sh\nexit 1\n' >"$WORK/bin/qemu-img"
+chmod +x "$WORK/bin/qemu-img"
+check "a restore whose tool does not run is refused" fails_with 'is not restored' a env "$HOOKED" vxbackup -f restore "$BACKUPS" three=three2
+rm "$WORK/bin/qemu-img"
+check "... and its target can still be read" on a cmp $RAW/three $RAW/three2
+check "a restore cannot make its last target" not on a vxbackup -f restore "$BACKUPS" layered=first three=three2 single=d1
+check "... and leaves the others as they were" on a sh -c "! vxprint -g data first && cmp $RAW/three $RAW/three2"
 check "two disks are reserved" on a vxedit -g data set reserve=on d3 d4
 check "a restore without room for all mirrors warns" restore_says 'WARNING .* few: gets only 2 of its 3 mirrors' restore "$BACKUPS" three=few
 check "... and gives as many as fit" has_mirrors few 2
@@ -239,7 +248,7 @@ check "with -f it keeps the earlier backup" restore_says 'keeps the backups of a
 check "... beside the new one" states_are '1:good 2:good'
 check "a restore into it names the other sectors" restore_says 'sectors of 4096 bytes' -nf restore "$BACKUPS" backup=1
 check "the empty one goes" on a vxedit -g data -rf rm rich
-printf '#!/bin/sh\n/usr/bin/qemu-img "$@"; exit 1\n' >"$WORK/bin/qemu-img"
+printf '#!/bin/sh\n/usr/bin/qemu-img "$@" && [ "$1" != convert ]\n' >"$WORK/bin/qemu-img"
 chmod +x "$WORK/bin/qemu-img"
 check "a restore fails" fails_with 'only partly restored' a env "$HOOKED" vxbackup restore "$BACKUPS" backup=1
 check "nobody reads that volume" on a sh -c "! head -c 512 $RAW/rich && test ! -e /dev/vx/dsk/data/rich &&
@@ -290,3 +299,10 @@ check "... which ends the warning" not failure_is_reported busy
 check "another backup fails" fails_with typo a vxbackup make /mnt cache=typo
 check "those backups have ended" on a sh -ec "$(failure_is_reported busy | grep -o 'vxassist -g data removetag .*')"
 check "... and so has the warning" not failure_is_reported busy
+
+echo "# the rotation and a damaged chain before the newest"
+BACKUPS=$WORK/kept
+check "two chains are kept" on a sh -ec "mkdir $BACKUPS; vxbackup -g data make $BACKUPS three keep=2; vxbackup -o full make $BACKUPS"
+check "the second decays" on a sh -c "printf XXXX | dd of=$BACKUPS/000002/three.qcow2 bs=1 conv=notrunc"
+check "the backup that would end the first notices that" fails_with 'Backup 2: is damaged' a vxbackup -o full make "$BACKUPS"
+check "... and removes nothing" states_are '1:good 2:damaged 3:good'

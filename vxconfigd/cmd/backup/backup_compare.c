@@ -14,6 +14,7 @@
 
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/backup/backup_base.h"
+#include "vxconfigd/cmd/backup/backup_chain.h"
 #include "vxconfigd/cmd/print/json.h"
 
 static int differ(struct backup_run *run, const char *image, const char *snapshot,
@@ -45,7 +46,19 @@ static int changes_check_room(struct backup_run *run, const char *volume,
 			(unsigned long long)((needed + mib - 1) / mib), temporary_directory());
 }
 
-static bool changes_compare(struct image_work *work, const struct diff_ranges *changes)
+static bool chain_compare(const struct backup_run *run, const struct json_object *backup,
+			  const char *name, const char *top, struct image_work *work)
+{
+	const bool is_equal =
+		backup_chain_open(run, backup, name, top, work) && image_compare(work);
+
+	image_chain_close(work);
+	return is_equal;
+}
+
+static bool changes_compare(const struct backup_run *run, const struct json_object *backup,
+			    const char *name, struct image_work *work,
+			    const struct diff_ranges *changes)
 {
 	const char *image = work->path;
 	char directory[PATH_MAX], path[PATH_MAX + VX_NAME_MAX];
@@ -55,10 +68,15 @@ static bool changes_compare(struct image_work *work, const struct diff_ranges *c
 		snprintf(work->reason, sizeof(work->reason), "TMPDIR: %s", strerror(errno));
 		return false;
 	}
-	snprintf(path, sizeof(path), "%s/changes.qcow2", directory);
+
+	char *absolute = realpath(directory, NULL);
+
+	snprintf(path, sizeof(path), "%s/changes.qcow2", absolute ?: directory);
+	free(absolute);
 	work->path = path;
 
-	const bool is_equal = image_write_changes(work, changes, image) && image_compare(work);
+	const bool is_equal = image_write_changes(work, changes, "") &&
+			      chain_compare(run, backup, name, path, work);
 
 	work->path = image;
 	unlink(path);
@@ -95,7 +113,9 @@ static int checkpoint_compare(struct backup_run *run, const struct json_object *
 		exit_code = has_changes
 				    ? changes_check_room(run, fact_text(volume, "name"), &changes)
 				    : 0;
-		if (!has_changes || (exit_code == 0 && !changes_compare(&work, &changes))) {
+		if (!has_changes ||
+		    (exit_code == 0 &&
+		     !changes_compare(run, backup, fact_text(volume, "name"), &work, &changes))) {
 			exit_code = differ(run, work.path, work.volume, work.reason);
 		}
 		exit_code = backup_snapshot_remove(run, work.volume) ?: exit_code;
@@ -118,7 +138,10 @@ static int volume_compare(struct backup_run *run, const struct json_object *back
 	if (backup_snapshot_fault(run, backup, volume) != NULL) {
 		return checkpoint_compare(run, backup, volume);
 	}
-	return image_compare(&work) ? 0 : differ(run, work.path, work.volume, work.reason);
+	image_catch_signals();
+	return chain_compare(run, backup, fact_text(volume, "name"), NULL, &work)
+		       ? 0
+		       : differ(run, work.path, work.volume, work.reason);
 }
 
 int backup_compare(struct backup_run *run, const struct json_object *backup)

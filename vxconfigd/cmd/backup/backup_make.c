@@ -24,6 +24,7 @@
 #include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/backup/backup_base.h"
+#include "vxconfigd/cmd/backup/backup_chain.h"
 #include "vxconfigd/cmd/backup/backup_failure.h"
 #include "vxconfigd/cmd/backup/backup_layout.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
@@ -188,19 +189,15 @@ static bool backup_is_of_others(const struct json_object *backup, const struct j
 	return is_of_others;
 }
 
-/* V186: an image may have been damaged since it was written, and an older chain be the last good
- * one. */
-static int chain_check(struct backup_run *run, const struct json_object *newest)
+/* V186: an image may have been damaged since it was written, so the backups that count as kept are
+ * proven first. */
+static int kept_check(struct backup_run *run, int64_t kept_from)
 {
 	int exit_code = 0;
 
-	for (const struct json_object *backup = newest; backup != NULL && exit_code == 0;
-	     backup = repository_backup(&run->repository, fact_number(backup, "parent"))) {
-		FACT_FOR_EACH (volume, backup, "volumes") {
-			exit_code =
-				exit_code
-					?: backup_check_volume(run, fact_number(backup, "number"),
-							       fact_text(volume, "name"));
+	FACT_FOR_EACH (backup, run->repository.catalog, "backups") {
+		if (fact_number(backup, "number") >= kept_from && backup_is_good(backup)) {
+			exit_code = backup_chain_check(run, backup, NULL) ?: exit_code;
 		}
 	}
 	return exit_code;
@@ -233,7 +230,7 @@ static int rotate(struct backup_run *run, struct json_object *report, bool takes
 		}
 		if (!run->is_dry) {
 			exit_code = json_object_array_length(removed) == 0
-					    ? chain_check(run, newest)
+					    ? kept_check(run, kept_from)
 					    : 0;
 			exit_code = exit_code ?: repository_remove(repository, number);
 		}
@@ -417,8 +414,7 @@ static int volume_copy(struct backup_run *run, const struct json_object *backup,
 	char parent_path[VX_REASON_MAX], title[VX_REASON_MAX];
 	struct image_sum sum = { 0 };
 
-	snprintf(parent_path, sizeof(parent_path), "../" REPOSITORY_BACKUP "/%s.qcow2", parent,
-		 name);
+	snprintf(parent_path, sizeof(parent_path), REPOSITORY_PARENT, parent, name);
 	snprintf(title, sizeof(title), "%s: copy", name);
 	work.title = title;
 
@@ -443,6 +439,12 @@ static int volume_copy(struct backup_run *run, const struct json_object *backup,
 	}
 	json_add_number(volume, "image_bytes", sum.bytes);
 	json_add_number(volume, "crc32c", sum.crc32c);
+	if (parent != 0) {
+		const struct json_object *base = repository_backup(&run->repository, parent);
+
+		fact_set_number(volume, "parent_crc32c",
+				fact_number(backup_volume(base, name), "crc32c"));
+	}
 	return exit_code;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxbackup restore. It checks all targets and all images before it writes to a volume. */
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -9,13 +10,21 @@
 #include "base/format/cow_size.h"
 #include "base/model/volume.h"
 #include "vxconfigd/cmd/cli/complain.h"
+#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/backup/backup_base.h"
+#include "vxconfigd/cmd/backup/backup_chain.h"
 #include "vxconfigd/cmd/backup/backup_layout.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
+
+/* What the command has done for one volume of the plan. */
+struct target {
+	struct image_work work;
+	bool is_made, is_marked;
+};
 
 static int refuse(const struct backup_run *run, const char *target, const char *reason)
 {
@@ -136,17 +145,43 @@ static int images_check(struct backup_run *run, const struct json_object *plan,
 {
 	int exit_code = 0;
 
-	for (int64_t number = fact_number(backup, "number"); exit_code == 0 && number != 0;) {
-		const struct json_object *link = repository_backup(&run->repository, number);
-
-		FACT_FOR_EACH (item, plan, "volumes") {
-			exit_code = exit_code
-					    ?: backup_check_volume(run, number,
-								   fact_text(item, "name"));
-		}
-		number = fact_number(link, "parent");
+	FACT_FOR_EACH (item, plan, "volumes") {
+		exit_code = exit_code ?: backup_chain_check(run, backup, fact_text(item, "name"));
 	}
 	return exit_code;
+}
+
+/* V223: a target that vxiod does not serve to this node for writing is refused before it is marked.
+ */
+static int exports_check(struct backup_run *run, const struct json_object *plan)
+{
+	FACT_FOR_EACH (item, run->is_dry ? NULL : plan, "volumes") {
+		struct image_work work = { .group = run->group,
+					   .volume = fact_text(item, "target") };
+
+		if (reply_volume(run->reply, work.volume) != NULL &&
+		    !image_export_is_writable(&work)) {
+			return refuse(run, work.volume, work.reason);
+		}
+	}
+	return 0;
+}
+
+static int chains_open(struct backup_run *run, const struct json_object *plan,
+		       const struct json_object *backup, struct target *target)
+{
+	FACT_FOR_EACH (item, plan, "volumes") {
+		struct image_work *work = &target[item_index].work;
+		const char *name = fact_text(item, "name");
+
+		*work = backup_work(run, fact_text(item, "target"),
+				    repository_image(&run->repository, backup, name));
+		work->title = work->volume;
+		if (!backup_chain_open(run, backup, name, NULL, work)) {
+			return refuse(run, work->volume, work->reason);
+		}
+	}
+	return 0;
 }
 
 /* V203: no open follows the tag, so the volume is checked for earlier ones afterwards. */
@@ -162,41 +197,61 @@ static int target_mark(const struct backup_run *run, const struct json_object *b
 	return exit_code ?: target_check_closed(run, vol->name);
 }
 
-/* vxbackup's own snapshots of the target would only fill their cache. */
 static int target_prepare(struct backup_run *run, const struct json_object *backup,
-			  const struct json_object *item)
+			  const struct json_object *item, struct target *target)
 {
 	const struct json_object *volume = backup_volume(backup, fact_text(item, "name"));
 	const Vx__Vol *vol = reply_volume(run->reply, fact_text(item, "target"));
-	int exit_code = 0;
 
 	if (vol == NULL) {
-		return backup_layout_make(run, backup, volume, fact_text(item, "target"));
+		const int exit_code =
+			backup_layout_make(run, backup, volume, fact_text(item, "target"));
+
+		target->is_made = exit_code == 0 && !run->is_dry;
+		return exit_code;
 	}
 	backup_layout_compare(run, volume, vol);
-	if (run->is_dry) {
-		return 0;
-	}
+	target->is_marked = !run->is_dry && !volume_awaits_image(vol);
+	return run->is_dry ? 0 : target_mark(run, backup, vol);
+}
+
+/* vxbackup's own snapshots of the target would only fill their cache. */
+static int target_drop_snapshots(const struct backup_run *run, const struct json_object *item)
+{
+	const Vx__Vol *vol = reply_volume(run->reply, fact_text(item, "target"));
+	int exit_code = 0;
+
 	for_each_volume (snapshot, backup_config(run)) {
-		if (is_cached_snapshot_of(snapshot, vol) && volume_is_backup_snapshot(snapshot)) {
+		if (vol != NULL && is_cached_snapshot_of(snapshot, vol) &&
+		    volume_is_backup_snapshot(snapshot)) {
 			exit_code = exit_code ?: backup_snapshot_remove(run, snapshot->name);
 		}
 	}
-	return exit_code ?: target_mark(run, backup, vol);
+	return exit_code;
 }
 
-/* No byte was written yet, so the volumes that were sound before the command still are. */
-static void targets_unmark(const struct backup_run *run, const struct json_object *plan,
-			   size_t count)
+/* V223: no byte is written yet, so a failure takes back what was done for the other volumes. */
+static int targets_prepare(struct backup_run *run, const struct json_object *plan,
+			   const struct json_object *backup, struct target *target)
 {
-	for (size_t i = 0; i < count && !run->is_dry; i++) {
-		const Vx__Vol *vol = reply_volume(
-			run->reply, fact_text(fact_item(plan, "volumes", i), "target"));
+	int exit_code = 0;
 
-		if (vol != NULL && !volume_awaits_image(vol)) {
-			(void)backup_tag_remove(run, vol->name, VOLUME_TAG_RESTORING);
+	FACT_FOR_EACH (item, plan, "volumes") {
+		exit_code = exit_code ?: target_prepare(run, backup, item, &target[item_index]);
+	}
+	FACT_FOR_EACH (item, run->is_dry ? NULL : plan, "volumes") {
+		exit_code = exit_code ?: target_drop_snapshots(run, item);
+	}
+	exit_code = exit_code ?: backup_query(run);
+	FACT_FOR_EACH (item, exit_code != 0 ? plan : NULL, "volumes") {
+		if (target[item_index].is_made) {
+			(void)backup_snapshot_remove(run, fact_text(item, "target"));
+		} else if (target[item_index].is_marked) {
+			(void)backup_tag_remove(run, fact_text(item, "target"),
+						VOLUME_TAG_RESTORING);
 		}
 	}
+	return exit_code;
 }
 
 /* V205: a volume that has got its own backup again may go on in this directory. */
@@ -215,16 +270,12 @@ static int target_finish(const struct backup_run *run, const struct json_object 
 }
 
 static int target_write(struct backup_run *run, const struct json_object *backup,
-			const struct json_object *item)
+			const struct json_object *item, struct image_work *work)
 {
-	const char *name = fact_text(item, "name"), *target = fact_text(item, "target");
-	struct image_work work =
-		backup_work(run, target, repository_image(&run->repository, backup, name));
-
-	work.title = target;
-	if (!image_restore(&work)) {
-		return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_HALF_RESTORED, target,
-				work.reason);
+	run->image = repository_image(&run->repository, backup, fact_text(item, "name"));
+	if (!image_restore(work)) {
+		return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_HALF_RESTORED, work->volume,
+				work->reason);
 	}
 	return 0;
 }
@@ -243,20 +294,23 @@ static void target_tell(const struct backup_run *run, const struct json_object *
 static int plan_run(struct backup_run *run, const struct json_object *plan,
 		    const struct json_object *backup)
 {
-	int exit_code = targets_check(run, plan, backup) ?: images_check(run, plan, backup) ?: targets_check(run, plan, backup);
+	struct target *target = heap_zero(fact_count(plan, "volumes"), sizeof(*target));
+	int exit_code = targets_check(run, plan, backup);
 
-	for (size_t i = 0; exit_code == 0 && i < fact_count(plan, "volumes"); i++) {
-		exit_code = target_prepare(run, backup, fact_item(plan, "volumes", i));
-		if (exit_code != 0) {
-			targets_unmark(run, plan, i + 1);
-		}
-	}
-	exit_code = exit_code ?: backup_query(run);
+	exit_code = exit_code ?: exports_check(run, plan);
+	exit_code = exit_code ?: images_check(run, plan, backup);
+	exit_code = exit_code ?: chains_open(run, plan, backup, target);
+	exit_code = exit_code ?: targets_check(run, plan, backup);
+	exit_code = exit_code ?: targets_prepare(run, plan, backup, target);
 	image_catch_signals();
 	/* The volumes belong together, so none is opened before all have their data. */
 	FACT_FOR_EACH (item, run->is_dry ? NULL : plan, "volumes") {
-		exit_code = exit_code ?: target_write(run, backup, item);
+		exit_code = exit_code ?: target_write(run, backup, item, &target[item_index].work);
 	}
+	for (size_t i = 0; i < fact_count(plan, "volumes"); i++) {
+		image_chain_close(&target[i].work);
+	}
+	free(target);
 	FACT_FOR_EACH (item, run->is_dry ? NULL : plan, "volumes") {
 		exit_code = exit_code ?: target_finish(run, item);
 	}
@@ -276,7 +330,10 @@ int backup_restore(struct backup_run *run)
 		return exit_code;
 	}
 	backup = backup ?: repository_newest(&run->repository);
-	if (fact_count(backup, "volumes") == 0) {
+	if (backup != NULL && fact_count(backup, "volumes") == 0) {
+		return backup_chain_check(run, backup, NULL);
+	}
+	if (backup == NULL) {
 		return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NO_BACKUP,
 				run->repository.path, "such backup that can be read");
 	}

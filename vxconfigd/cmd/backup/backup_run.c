@@ -112,7 +112,7 @@ const Vx__Config *backup_config(const struct backup_run *run)
 struct image_work backup_work(struct backup_run *run, const char *volume,
 			      struct repository_path image)
 {
-	const bool shows = run->io->client.progress || command_has(run->command, "verbose");
+	const bool shows = run->shows_progress;
 
 	run->image = image;
 	return (struct image_work){ .group = run->group,
@@ -242,33 +242,6 @@ int backup_snapshot_remove(const struct backup_run *run, const char *name)
 	words_add(&words, "rm");
 	words_add(&words, "%s", name);
 	return words_run(run, &words, vxedit_run);
-}
-
-int backup_check_volume(struct backup_run *run, int64_t number, const char *name)
-{
-	const struct json_object *backup = repository_backup(&run->repository, number);
-	const struct json_object *volume = backup_volume(backup, name);
-
-	if (volume == NULL) {
-		run->has_failed = true;
-		return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_DAMAGED, (long long)number,
-				"backup.json", "it is missing or not valid");
-	}
-
-	const struct image_sum sum = { (uint64_t)fact_number(volume, "image_bytes"),
-				       (uint32_t)fact_number(volume, "crc32c") };
-	struct image_work work =
-		backup_work(run, NULL, repository_image(&run->repository, backup, name));
-
-	if (image_check(&work, sum)) {
-		return 0;
-	}
-	run->has_failed = true;
-	if (!run->is_dry) {
-		repository_mark(&run->repository, number, true);
-	}
-	return complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_DAMAGED, (long long)number, work.path,
-			work.reason);
 }
 
 struct words words_begin(const struct backup_run *run, const char *tool)

@@ -13,13 +13,14 @@ struct backup_run {
 	const struct tool_io *io;
 	const struct command *command;
 	const Vx__Request *typed;
-	bool is_dry, is_json;
+	bool is_dry, is_json, shows_progress;
 	struct repository repository;
 	bool is_new_job; /* Its id must be on disk before a snapshot has it in its name. */
 	bool has_failed; /* A backup has failed or is damaged, unlike after a mistyped command. */
 	char group[VX_NAME_MAX + 1];
 	Vx__Reply *reply; /* the last one of backup_query() */
 	struct repository_path image;
+	struct json_object *proven; /* the exit code for each chain that was checked, or NULL */
 };
 
 /* The words of another utility's command line. */
@@ -69,8 +70,6 @@ int backup_tag_set(const struct backup_run *run, const char *volume, const char 
 		   const char *value);
 int backup_tag_remove(const struct backup_run *run, const char *volume, const char *name);
 int backup_snapshot_remove(const struct backup_run *run, const char *name);
-/* Checks one image against its checksum, and marks its backup if that fails. */
-int backup_check_volume(struct backup_run *run, int64_t number, const char *name);
 
 /* Begins a command line with the utility and the group. */
 struct words words_begin(const struct backup_run *run, const char *tool);

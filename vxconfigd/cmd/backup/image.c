@@ -2,6 +2,7 @@
 /* Runs QEMU's tools on the images of volumes, and computes the checksums of images. */
 #include "vxconfigd/cmd/backup/image.h"
 
+#include <endian.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -9,12 +10,18 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/param.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/un.h>
 #include <unistd.h>
 
+#include <json-c/json_object.h>
+
 #include "base/crc32c.h"
+#include "base/facts.h"
 #include "base/paths.h"
 #include "base/process/spawn.h"
+#include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/cmd/cli/heap.h"
 
@@ -22,6 +29,8 @@
 #define READS_IN_FLIGHT 16
 #define SUM_BYTES (256U << 10) /* fits into the CPU's cache */
 #define PERCENT_OF_A_LINE 10   /* where progress does not go to a terminal */
+#define PIECE_IMAGES 128       /* far below the limits of open files and of QEMU's recursion */
+#define LISTEN_FD 3	       /* of systemd's socket activation */
 
 #define ARGV(...) ((const char *const[]){ __VA_ARGS__, NULL })
 
@@ -92,6 +101,7 @@ static void progress_end(const struct progress *progress)
 
 struct qemu {
 	const char *const *argv;
+	const char *directory; /* NULL: that of vxbackup */
 	int input;
 	uint64_t reads, reads_done; /* of qemu-io */
 	struct progress progress;
@@ -104,6 +114,10 @@ static int qemu_execute(const void *ctx)
 {
 	const struct qemu *qemu = ctx;
 
+	if (qemu->directory != NULL && chdir(qemu->directory) != 0) {
+		printf("%s: %s\n", qemu->directory, strerror(errno));
+		return SPAWN_NOT_RUN;
+	}
 	execvp(qemu->argv[0], (char *const *)qemu->argv);
 	printf("%s: %s (install the package qemu-utils or qemu-img)\n", qemu->argv[0],
 	       strerror(errno));
@@ -126,6 +140,25 @@ static void qemu_take_line(struct qemu *qemu, const char *line)
 	}
 }
 
+static bool line_ends_with(const char *line, size_t length, const char *end)
+{
+	return length >= strlen(end) && memcmp(line + length - strlen(end), end, strlen(end)) == 0;
+}
+
+/* Returns the new length. It drops what would crowd out the reason: QEMU's name of a chain, and
+ * the words that it repeats for each image. */
+static size_t line_add(char line[VX_REASON_MAX], size_t length, char byte)
+{
+	static const char repeated[] = "Could not open backing file: ";
+
+	if (length == VX_REASON_MAX - 1 ||
+	    (byte != '\'' && line_ends_with(line, length, "'json:"))) {
+		return length;
+	}
+	line[length++] = byte;
+	return line_ends_with(line, length, repeated) ? length - strlen(repeated) : length;
+}
+
 /* Returns false if the tool must be stopped. qemu-io would go on after a failed read. */
 static bool qemu_follow(struct qemu *qemu, FILE *output)
 {
@@ -134,8 +167,7 @@ static bool qemu_follow(struct qemu *qemu, FILE *output)
 
 	for (int byte; !is_interrupted && (byte = getc(output)) != EOF;) {
 		if (byte != '\n' && byte != '\r') {
-			line[length] = (char)byte;
-			length += length < sizeof(line) - 1;
+			length = line_add(line, length, (char)byte);
 			continue;
 		}
 		line[length] = '\0';
@@ -189,7 +221,9 @@ static bool qemu_run_with(struct image_work *work, struct qemu *qemu)
 
 static bool qemu_run(struct image_work *work, const char *const *argv)
 {
-	return qemu_run_with(work, &(struct qemu){ .argv = argv, .input = SPAWN_NULL });
+	return qemu_run_with(work, &(struct qemu){ .argv = argv,
+						   .directory = work->chain.directory,
+						   .input = SPAWN_NULL });
 }
 
 static struct uri export_uri(const struct image_work *work)
@@ -279,13 +313,202 @@ bool image_write_changes(struct image_work *work, const struct diff_ranges *chan
 	       (rebase.complaint[0] == '\0' || fail(work, rebase.complaint));
 }
 
+/* ---- chains ---- */
+
+static struct json_object *image_node(const char *path)
+{
+	struct json_object *image = facts_new(), *protocol = facts_new();
+
+	fact_set_text(protocol, "driver", "file");
+	json_object_object_add(protocol, "filename", json_object_new_string(path));
+	fact_set_text(image, "driver", "qcow2");
+	json_object_object_add(image, "file", protocol);
+	return image;
+}
+
+/*
+ * Returns QEMU's name for the images on top of "below", which it takes. QEMU would follow the
+ * relative names in the images by appending each to the last, until the path is too long.
+ */
+static char *piece_name(char *const *file, size_t count, struct json_object *below)
+{
+	char *name = NULL;
+
+	while (count-- > 0) {
+		struct json_object *image = image_node(file[count]);
+
+		json_object_object_add(image, "backing", below);
+		below = image;
+	}
+	if (asprintf(&name, "json:%s", json_object_to_json_string_ext(below, 0)) < 0) {
+		abort();
+	}
+	json_object_put(below);
+	return name;
+}
+
+static struct sockaddr_un server_address(const struct image_chain *chain, size_t index)
+{
+	struct sockaddr_un address = { .sun_family = AF_UNIX };
+
+	snprintf(address.sun_path, sizeof(address.sun_path), "%s/%zu", chain->sockets, index);
+	return address;
+}
+
+/* The empty image whose backing file is that server. */
+static struct uri server_image(const struct image_chain *chain, size_t index)
+{
+	struct uri path;
+
+	snprintf(path.text, sizeof(path.text), "%s/%zu.qcow2", chain->sockets, index);
+	return path;
+}
+
+/* QEMU lets only a file replace the backing file that a header names, and no NBD server. */
+static bool server_image_create(struct image_work *work, size_t index)
+{
+	const struct uri path = server_image(&work->chain, index);
+	struct uri uri;
+
+	snprintf(uri.text, sizeof(uri.text), "nbd+unix:///?socket=%s",
+		 server_address(&work->chain, index).sun_path);
+	return qemu_run(work, ARGV("qemu-img", "create", "-q", "-f", "qcow2", "-F", "raw", "-b",
+				   uri.text, path.text));
+}
+
+/* Returns the node with which QEMU reads from the last server, or NULL if there is none. */
+static struct json_object *server_node(const struct image_chain *chain)
+{
+	return chain->servers > 0 ? image_node(server_image(chain, chain->servers - 1).text) : NULL;
+}
+
+/* The standard input is the socket, on which clients can wait before qemu-nbd is ready. */
+static int server_execute(const void *ctx)
+{
+	char pid[VX_WORD_MAX];
+
+	snprintf(pid, sizeof(pid), "%d", (int)getpid());
+	if (dup2(STDIN_FILENO, LISTEN_FD) < 0 || setenv("LISTEN_FDS", "1", 1) != 0 ||
+	    setenv("LISTEN_PID", pid, 1) != 0) {
+		return SPAWN_NOT_RUN;
+	}
+	return qemu_execute(ctx);
+}
+
+/* Lets a qemu-nbd serve chain->source. Returns 0 or -errno. */
+static int server_start(struct image_chain *chain)
+{
+	const struct sockaddr_un address = server_address(chain, chain->servers);
+	const struct qemu qemu = { .argv = ARGV("qemu-nbd", "--read-only", "--persistent",
+						"--shared=2", "-f", "qcow2", chain->source),
+				   .directory = chain->directory };
+	const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	const struct spawn spawn = { .fd = { fd, SPAWN_NULL, SPAWN_NULL },
+				     .run = server_execute,
+				     .ctx = &qemu };
+	pid_t pid = 0;
+
+	if (fd < 0) {
+		return -errno;
+	}
+
+	const int error = bind(fd, (const struct sockaddr *)&address, sizeof(address)) == 0 &&
+					  listen(fd, SOMAXCONN) == 0
+				  ? spawn_start(&spawn, &pid)
+				  : -errno;
+
+	close(fd);
+	if (error == 0) {
+		PROTO_ADD(chain->server, chain->servers, pid);
+	} else {
+		unlink(address.sun_path);
+	}
+	return error;
+}
+
+static bool servers_prepare(struct image_work *work)
+{
+	char path[PATH_MAX];
+
+	if (!qemu_run(work, ARGV("qemu-nbd", "--version"))) {
+		return false;
+	}
+	snprintf(path, sizeof(path), "%s/vxbackup.XXXXXX", path_run_dir());
+	if (mkdtemp(path) == NULL) {
+		snprintf(work->reason, sizeof(work->reason), "%.300s: %s", path_run_dir(),
+			 strerror(errno));
+		return false;
+	}
+	work->chain.sockets = proto_string(path);
+	return true;
+}
+
+/* Each piece but the newest has a process of its own, and is the backing file of the next. */
+bool image_chain_open(struct image_work *work, const char *directory, char *const *file,
+		      size_t count)
+{
+	struct image_chain *chain = &work->chain;
+
+	*chain = (struct image_chain){ .directory = directory };
+	if (count > PIECE_IMAGES && !servers_prepare(work)) {
+		return false;
+	}
+	while (count > 0) {
+		const size_t images = MIN(count, PIECE_IMAGES);
+
+		count -= images;
+		free(chain->source);
+		chain->source = piece_name(file + count, images, server_node(chain));
+		if (!qemu_run(work, ARGV("qemu-img", "map", "--output=json", "--max-length=512",
+					 "-f", "qcow2", chain->source))) {
+			return false;
+		}
+
+		const int error = count > 0 ? server_start(chain) : 0;
+
+		if (error != 0) {
+			return fail(work, strerror(-error));
+		}
+		if (count > 0 && !server_image_create(work, chain->servers - 1)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+void image_chain_close(struct image_work *work)
+{
+	struct image_chain *chain = &work->chain;
+
+	while (chain->servers-- > 0) {
+		kill(chain->server[chain->servers], SIGKILL);
+		spawn_wait(chain->server[chain->servers], -1, NULL);
+		unlink(server_address(chain, chain->servers).sun_path);
+		unlink(server_image(chain, chain->servers).text);
+	}
+	if (chain->sockets != NULL) {
+		rmdir(chain->sockets);
+	}
+	free(chain->server);
+	free(chain->sockets);
+	free(chain->source);
+	*chain = (struct image_chain){ 0 };
+}
+
+bool image_export_is_writable(struct image_work *work)
+{
+	const struct uri uri = export_uri(work);
+
+	return qemu_run(work, ARGV("qemu-io", "-f", "raw", "-c", "quit", uri.text));
+}
+
 /* Without -t writeback, qemu-img would send no flush. */
 bool image_restore(struct image_work *work)
 {
 	const struct uri uri = export_uri(work);
 
 	return qemu_run(work, ARGV("qemu-img", "convert", "-p", "-n", "-W", "-t", "writeback", "-f",
-				   "qcow2", "-O", "raw", work->path, uri.text));
+				   "qcow2", "-O", "raw", work->chain.source, uri.text));
 }
 
 bool image_compare(struct image_work *work)
@@ -293,7 +516,52 @@ bool image_compare(struct image_work *work)
 	const struct uri uri = export_uri(work);
 
 	return qemu_run(work, ARGV("qemu-img", "compare", "-p", "-f", "qcow2", "-F", "raw",
-				   work->path, uri.text));
+				   work->chain.source, uri.text));
+}
+
+/* ---- the header ---- */
+
+#define QCOW2_MAGIC "QFI\xfb"
+#define QCOW2_AT_BACKING_OFFSET 8
+#define QCOW2_AT_BACKING_BYTES 16
+#define QCOW2_AT_SIZE 24
+
+/* Returns UINT64_MAX if the big-endian field cannot be read. */
+static uint64_t header_field(int fd, off_t offset, size_t bytes)
+{
+	uint64_t field = 0;
+
+	return pread(fd, (uint8_t *)&field + sizeof(field) - bytes, bytes, offset) == (ssize_t)bytes
+		       ? be64toh(field)
+		       : UINT64_MAX;
+}
+
+static bool header_has_text(int fd, uint64_t offset, const char *text)
+{
+	char found[VX_REASON_MAX];
+	const size_t length = MIN(strlen(text), sizeof(found));
+
+	return pread(fd, found, length, (off_t)offset) == (ssize_t)length &&
+	       memcmp(found, text, length) == 0;
+}
+
+bool image_header_is(const char *path, const char *parent, uint64_t size_bytes)
+{
+	const int fd = open(path, O_RDONLY | O_CLOEXEC);
+
+	if (fd < 0) {
+		return false;
+	}
+
+	const uint64_t offset = header_field(fd, QCOW2_AT_BACKING_OFFSET, sizeof(uint64_t));
+	const uint64_t length =
+		offset != 0 ? header_field(fd, QCOW2_AT_BACKING_BYTES, sizeof(uint32_t)) : 0;
+	const bool is_same = header_has_text(fd, 0, QCOW2_MAGIC) && length == strlen(parent) &&
+			     header_has_text(fd, offset, parent) &&
+			     header_field(fd, QCOW2_AT_SIZE, sizeof(uint64_t)) == size_bytes;
+
+	close(fd);
+	return is_same;
 }
 
 /* ---- checksums ---- */

@@ -13,14 +13,19 @@
 #include <unistd.h>
 
 #include <json-c/json_object.h>
-#include <json-c/json_util.h>
+#include <json-c/json_tokener.h>
 
+#include "base/file_sum.h"
+#include "vxconfigd/cmd/backup/image.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/describe/backup_file.h"
 #include "vxconfigd/metadata/record/record.h"
 
 #define TOOL "vxbackup"
 #define JOB_FILE "vxbackup.json"
+#define FILE_BYTES_MAX (64U << 20)
+#define SUM_KEY "checksum"
 #define NUMBER_DIGITS 6
 #define NAME_ROOM 128 /* for the names below the directory */
 
@@ -81,11 +86,19 @@ void repository_close(struct repository *repository)
 
 struct json_object *repository_backup(const struct repository *repository, int64_t number)
 {
-	for (size_t i = fact_count(repository->catalog, "backups"); i-- > 0;) {
-		struct json_object *backup = fact_item(repository->catalog, "backups", i);
+	size_t low = 0, high = fact_count(repository->catalog, "backups");
+
+	while (low < high) {
+		const size_t middle = low + (high - low) / 2;
+		struct json_object *backup = fact_item(repository->catalog, "backups", middle);
 
 		if (fact_number(backup, "number") == number) {
 			return backup;
+		}
+		if (fact_number(backup, "number") < number) {
+			low = middle + 1;
+		} else {
+			high = middle;
 		}
 	}
 	return NULL;
@@ -154,11 +167,65 @@ static bool names_are_valid(const struct json_object *object)
 	return fact_count(object, "volumes") > 0 && record_name_valid(fact_text(object, "group"));
 }
 
+/* Without a checksum of the description, only the image can confirm it. */
+const char *repository_link_fault(const struct repository *repository,
+				  const struct json_object *backup,
+				  const struct json_object *volume)
+{
+	const int64_t parent = fact_number(backup, "parent");
+	const char *name = fact_text(volume, "name");
+	const struct json_object *base = backup_volume(repository_backup(repository, parent), name);
+	char backing[VX_REASON_MAX] = "";
+
+	if (base != NULL && fact_get(volume, "parent_crc32c") != NULL &&
+	    fact_number(volume, "parent_crc32c") != fact_number(base, "crc32c")) {
+		return "it builds on another backup than the one that has its parent's number";
+	}
+	if (parent != 0) {
+		snprintf(backing, sizeof(backing), REPOSITORY_PARENT, parent, name);
+	}
+	return fact_get(backup, SUM_KEY) != NULL ||
+			       image_header_is(repository_image(repository, backup, name).text,
+					       backing, (uint64_t)fact_number(volume, "size_bytes"))
+		       ? NULL
+		       : "its size or its backing file is not the one that backup.json names";
+}
+
+/* D70: returns NULL, and the reason, unless the file is JSON and matches a checksum that it has. */
+static struct json_object *json_read(const char *path, const char **out_fault)
+{
+	const int fd = open(path, O_RDONLY | O_CLOEXEC);
+	struct json_object *object = NULL;
+	char *text = NULL;
+	size_t length = 0;
+	const int error = fd >= 0 ? backup_file_read(fd, FILE_BYTES_MAX, &text, &length) : -errno;
+
+	if (error != 0 || text == NULL) {
+		*out_fault = strerror(-error);
+	} else if (file_sum_check(text, length) == FILE_SUM_BAD) {
+		*out_fault = "it does not match its checksum (see FILES in vxbackup(8))";
+	} else {
+		*out_fault = "it is not valid";
+		object = json_tokener_parse(text);
+	}
+	if (object != NULL && file_sum_check(text, length) == FILE_SUM_NONE &&
+	    fact_get(object, SUM_KEY) != NULL) {
+		json_object_object_del(object, SUM_KEY);
+	}
+	if (fd >= 0) {
+		close(fd);
+	}
+	free(text);
+	return object;
+}
+
 static const char *backup_state(const struct repository *repository,
 				const struct json_object *backup)
 {
 	const int64_t number = fact_number(backup, "number");
 	const int64_t parent = fact_number(backup, "parent");
+	const struct json_object *base = repository_backup(repository, parent);
+	bool is_whole = parent == 0 || backup_is_good(base);
 
 	if (!names_are_valid(backup) ||
 	    access(repository_path(repository, REPOSITORY_BACKUP "/damaged", number).text, F_OK) ==
@@ -170,18 +237,20 @@ static const char *backup_state(const struct repository *repository,
 
 		if (stat(repository_image(repository, backup, fact_text(volume, "name")).text,
 			 &file) != 0 ||
-		    file.st_size != fact_number(volume, "image_bytes")) {
+		    file.st_size != fact_number(volume, "image_bytes") ||
+		    repository_link_fault(repository, backup, volume) != NULL) {
 			return "damaged";
 		}
+		is_whole &= parent == 0 || backup_volume(base, fact_text(volume, "name")) != NULL;
 	}
-	return parent == 0 || backup_is_good(repository_backup(repository, parent)) ? "good"
-										    : "broken";
+	return is_whole ? "good" : "broken";
 }
 
 static void backup_load(struct repository *repository, int64_t number)
 {
-	struct json_object *backup = json_object_from_file(
-		repository_path(repository, REPOSITORY_BACKUP "/backup.json", number).text);
+	const char *fault = NULL;
+	struct json_object *backup =
+		json_read(repository_path(repository, REPOSITORY_MANIFEST, number).text, &fault);
 	const char *type = fact_number(backup, "parent") == 0 ? "full" : "incremental";
 
 	if (fact_number(backup, "number") != number || fact_number(backup, "parent") >= number ||
@@ -189,6 +258,7 @@ static void backup_load(struct repository *repository, int64_t number)
 		json_object_put(backup);
 		backup = facts_new();
 		fact_set_number(backup, "number", number);
+		json_add_text(backup, "fault", fault);
 		type = "unknown";
 	}
 	json_add_text(backup, "type", type);
@@ -215,7 +285,10 @@ static int job_load(struct repository *repository)
 				       : complain(repository->err, TOOL, SAY_FILE_UNREADABLE,
 						  path.text, strerror(errno));
 	}
-	repository->job = json_object_from_file(path.text);
+
+	const char *fault = NULL;
+
+	repository->job = json_read(path.text, &fault);
 	if (fact_number(repository->job, "format") > REPOSITORY_FORMAT) {
 		return complain(repository->err, TOOL, SAY_FILE_UNREADABLE, path.text,
 				"a later release of vxha has written it");
@@ -282,28 +355,47 @@ static int rename_durably(const struct repository *repository, const char *from,
 	return rename(from, to) == 0 ? directory_sync(repository->path) : -errno;
 }
 
-static int json_write(const char *path, struct json_object *object)
+/* D70: the checksum is the first member, and has that name. */
+static int json_write(const char *path, const char *sum_key, struct json_object *object)
 {
-	FILE *file = fopen(path, "we");
+	char *text = NULL;
 
-	if (file == NULL) {
-		return -errno;
+	json_object_object_del(object, SUM_KEY);
+
+	const int length =
+		asprintf(&text, "{\n  \"%s\":\"" FILE_SUM_BLANK "\",%s\n", sum_key,
+			 json_object_to_json_string_ext(object, JSON_C_TO_STRING_PRETTY) + 1);
+
+	if (length < 0) {
+		return -ENOMEM;
 	}
-	fprintf(file, "%s\n", json_object_to_json_string_ext(object, JSON_C_TO_STRING_PRETTY));
+	file_sum_fill(text, (size_t)length);
 
-	int error = fflush(file) == 0 && !ferror(file) && fsync(fileno(file)) == 0 ? 0 : -errno;
+	FILE *file = fopen(path, "we");
+	const int error = file != NULL && fputs(text, file) >= 0 && fflush(file) == 0 &&
+					  fsync(fileno(file)) == 0
+				  ? 0
+				  : -errno;
 
-	fclose(file);
+	if (file != NULL) {
+		fclose(file);
+	}
+	free(text);
 	return error;
 }
 
+/*
+ * An earlier release rewrites this file with all members that it has read. A parser keeps the last
+ * of two members with one name, so that release drops the checksum instead of leaving a wrong one.
+ */
 int repository_save_job(const struct repository *repository)
 {
 	const struct repository_path next = repository_path(repository, JOB_FILE ".new");
 	const struct repository_path path = repository_path(repository, JOB_FILE);
 
+	fact_set_number(repository->job, "format", REPOSITORY_FORMAT);
 	return written(repository, path.text,
-		       json_write(next.text, repository->job)
+		       json_write(next.text, "format", repository->job)
 			       ?: rename_durably(repository, next.text, path.text));
 }
 
@@ -340,7 +432,7 @@ int repository_commit(const struct repository *repository, struct json_object *b
 	const struct repository_path path =
 		repository_path(repository, REPOSITORY_BACKUP, fact_number(backup, "number"));
 	int error = json_write(repository_path(repository, REPOSITORY_PARTIAL "/backup.json").text,
-			       backup);
+			       SUM_KEY, backup);
 
 	error = error ?: directory_sync(partial.text);
 	return written(repository, path.text,

@@ -13,7 +13,10 @@
 #include "base/facts.h"
 
 #define REPOSITORY_FORMAT 1
-#define REPOSITORY_BACKUP "%06" PRId64	      /* the directory of a backup */
+#define REPOSITORY_BACKUP "%06" PRId64 /* the directory of a backup */
+#define REPOSITORY_MANIFEST REPOSITORY_BACKUP "/backup.json"
+/* The backing file of an increment. */
+#define REPOSITORY_PARENT "../" REPOSITORY_BACKUP "/%s.qcow2"
 #define REPOSITORY_PARTIAL "vxbackup.partial" /* a backup that is being made or removed */
 
 enum repository_use { REPOSITORY_LOOK, REPOSITORY_READ, REPOSITORY_WRITE };
@@ -23,7 +26,8 @@ struct repository {
 	FILE *err;
 	int lock;
 	struct json_object *job; /* NULL before the first backup */
-	/* The list "backups", oldest first. Each is its backup.json, with "type" and "state". */
+	/* The list "backups", oldest first. Each is its backup.json, with "type" and "state". If
+	 * that file is not valid, it has only these, "number" and "fault". */
 	struct json_object *catalog;
 };
 
@@ -50,6 +54,11 @@ struct json_object *repository_newest(const struct repository *repository);
 struct json_object *repository_newest_good(const struct repository *repository);
 struct json_object *backup_volume(const struct json_object *backup, const char *name);
 
+/* V222: returns NULL if the image of that volume builds on what the backup says, or else why not.
+ */
+const char *repository_link_fault(const struct repository *repository,
+				  const struct json_object *backup,
+				  const struct json_object *volume);
 /* Returns the size of its images. */
 uint64_t backup_bytes(const struct json_object *backup);
 /* Returns true if the backup and all that it builds on are complete, and none has failed a

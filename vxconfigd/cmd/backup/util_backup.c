@@ -12,6 +12,7 @@
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/utilities.h"
+#include "vxconfigd/cmd/backup/backup_chain.h"
 #include "vxconfigd/cmd/backup/backup_failure.h"
 #include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/unit.h"
@@ -81,20 +82,10 @@ static int backup_list(const struct backup_run *run)
 
 static int backup_check(struct backup_run *run, const struct json_object *backup)
 {
-	const int64_t number = fact_number(backup, "number"),
-		      parent = fact_number(backup, "parent");
-	int exit_code =
-		fact_count(backup, "volumes") == 0 ? backup_check_volume(run, number, "") : 0;
+	const int exit_code = backup_chain_check(run, backup, NULL);
 
-	FACT_FOR_EACH (volume, backup, "volumes") {
-		exit_code =
-			backup_check_volume(run, number, fact_text(volume, "name")) ?: exit_code;
-	}
 	if (exit_code == 0) {
-		repository_mark(&run->repository, number, false);
-	}
-	if (parent != 0 && repository_backup(&run->repository, parent) == NULL) {
-		exit_code = backup_check_volume(run, parent, "");
+		repository_mark(&run->repository, fact_number(backup, "number"), false);
 	}
 	return exit_code;
 }
@@ -184,6 +175,8 @@ static int vxbackup_main(const struct tool_io *io, const struct command *command
 				  .typed = command_request(command),
 				  .is_dry = command_has(command, "dry-run"),
 				  .is_json = command_has(command, "json"),
+				  .shows_progress =
+					  io->client.progress || command_has(command, "verbose"),
 				  .repository = { .err = io->err } };
 	const char *path = run.typed->operand[0],
 		   *unknown = verb_unknown_flag(command_verb(command), run.typed);
@@ -207,6 +200,7 @@ static int vxbackup_main(const struct tool_io *io, const struct command *command
 		backup_failure_record(&run);
 	}
 	repository_close(&run.repository);
+	json_object_put(run.proven);
 	proto_free(run.reply);
 	return exit_code;
 }
