@@ -521,6 +521,7 @@
 	X(D39_FREE, "a group takes back a disk that the other side of a fork has removed") \
 	X(T22_FREE, "a disk without a group has no lock that could stop an import") \
 	X(D48_RETRY, "the master tries again to enable a group whose disks refused writes") \
+	X(V139_CACHE, "a restore flushes the cache that has the writes to its source") \
 	X(V211_FROZEN, "a suspended volume is flushed") \
 	X(V211_IDLE, "an idle mirror without a log is flushed") \
 	X(V212_READ, "a plex on which a write has failed is not read") \

@@ -127,7 +127,13 @@ static bool force_run(struct host *host, const char *line)
 	const bool imported = shell_run(host, "%s", line) == 0;
 
 	thread_sleep(SECONDS);
-	model.starts_over = model.config == NULL;
+	/* An import that has failed to write may have reached a copy, and then counts at the next
+	 * one. */
+	model.starts_over =
+		model.config == NULL ||
+		(!imported &&
+		 faults_lately(1u << FAULT_nospace | 1u << FAULT_writes | 1u << FAULT_pool) &&
+		 model.starts_over);
 	return imported;
 }
 

@@ -148,6 +148,7 @@ void corruption_play_roll_back(const struct step *step)
 	} else if (step->during == DURING_AWAY && !player_has(WITH_SITES)) {
 		roll_back_away(host, disk); /* A site would keep the disk as its point in time. */
 	} else if (shell_run(host, "vxdg deport data") == 0) {
+		thread_sleep(20 * MS); /* The reply may overtake the other hosts. */
 		roll_back_closed(disk, saved);
 	}
 	(void)admin_await_group(RETURN_LIMIT_US / 2);

@@ -106,6 +106,20 @@ static bool backup_begins(const Vx__Config *after, const Vx__Vol *was, const Vx_
 	return false;
 }
 
+/* V139: a space-optimized snapshot has its own writes in its cache. */
+static bool cache_holds_new_point(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *is)
+{
+	for (size_t i = 0; volume_whole(after, is)->store != NULL && i < after->n_vol; i++) {
+		const Vx__Vol *vol = after->vol[i], *was = config_vol_rid(before, vol->rid);
+
+		if (was != NULL && volume_is_cached(vol) && vol->link->store_rid == volume_whole(after, is)->rid &&
+		    vol->linked > was->linked && vol->restored == was->restored) {
+			return !LIFE_MUTANT(V139_CACHE);
+		}
+	}
+	return false;
+}
+
 void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSuspend *suspend)
 {
 	const bool hands_over = host_hands_over(before, after);
@@ -137,7 +151,7 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 		if (snapshot_is_taken(before, after, is->rid)) {
 			PROTO_ADD(suspend->split_rid, suspend->n_split_rid, is->rid);
 		}
-		if (is->linked > was->linked) {
+		if (is->linked > was->linked || cache_holds_new_point(before, after, is)) {
 			PROTO_ADD(suspend->point_rid, suspend->n_point_rid, is->rid);
 		}
 		if (was->link != NULL && is->link == NULL && is->snapshot_since > was->snapshot_since) {

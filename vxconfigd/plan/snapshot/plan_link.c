@@ -39,6 +39,12 @@ void plan_link_add(struct plan_work *work, Vx__Vol *vol, Vx__LinkKind kind, cons
 	}
 	volume_set_linked(work, vol, vol->link->id);
 	volume_set_linked(work, source, vol->link->id);
+	if (volume_is_cached(source)) { /* V139: what was written to it is flushed there. */
+		for_each_part (part, work->after,
+			       config_vol_rid(work->after, source->link->store_rid)) {
+			plan_quiesce(work, part->rid);
+		}
+	}
 }
 
 /* The new value of Vol.linked makes vxiod refuse the copies that are still in flight. */
