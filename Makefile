@@ -7,7 +7,7 @@
 #   CC=clang               use another compiler
 #   SAN=address,undefined  build with sanitizers, in build-san/
 #   FAULTS=1               build daemons that a test can stop at fault points, in build-faults/
-#   PROTOCOL_MAX=23        build programs that stop at an older cluster protocol, in build-p23/
+#   PROTOCOL_MAX=27        build programs that stop at an older cluster protocol, in build-p27/
 #   VXHA_CACHE=DIR         keep objects, lint results and released builds there, not in ~/.cache/vxha; empty for no cache
 #
 # The targets, by the file that has them:

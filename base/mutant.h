@@ -115,7 +115,6 @@
 	X(R38_RSTART, CORE, "an ordinary round stops all I/O", NULL) \
 	X(R38_QUORUM, CORE, "a node without quorum stops all I/O", NULL) \
 	X(R38_RING, CORE, "shared volumes stop while a lost member is in totem's ring", NULL) \
-	X(R38_PROTOCOL, CORE, "I/O goes on only in a view of protocol 27", NULL) \
 	X(R19_PRESENT, CORE, "who is made master is in the view", \
 	  "a membership event ends the round: who was in the view has said HELLO") \
 	X(R19_LEAVING, CORE, "who is made master does not want to leave", \

@@ -31,7 +31,7 @@ const char *path_log_dir(void)
 
 const char *path_conf_file(void)
 {
-	return path_get("VXHA_CONF", "/etc/vxha/vxha.conf");
+	return path_get("VXHA_CONF", PATH_CONF_FILE);
 }
 
 int path_conf_file_use(const char *path)

@@ -18,6 +18,8 @@ int path_conf_file_use(const char *path);
 #define PATH_GROUP_NOTES "configd.groups" /* in the run folder: groups that vxconfigd runs */
 #define PATH_PRIVATE_NOTES "configd.private" /* the same for private groups; absent if there is none */
 #define PATH_LEASE_HOLDER "lease.holder" /* in the run folder: the holder id of this boot (D41) */
+#define PATH_NODE_STATE "vxclustd.state" /* in the state folder (R7) */
+#define PATH_GROUP_MEMORY "groups" /* in the state folder (D19) */
 #define PATH_HOST_ID "hostid" /* in the state folder (T24) */
 #define PATH_SITE "site" /* in the state folder (V155) */
 #define PATH_DATA_KEY "data.key" /* in the run folder: the key of Corosync that the data links use (R37) */
@@ -30,6 +32,7 @@ int path_conf_file_use(const char *path);
 #define IPC_CLUSTD "vxha-clustd"
 #define IPC_IOD "vxha-iod"
 
+#define PATH_CONF_FILE "/etc/vxha/vxha.conf"
 #define PATH_COROSYNC_CONF "/etc/corosync/corosync.conf"
 #define PATH_COROSYNC_KEY "/etc/corosync/authkey"
 #define PATH_HOOK_DIR "/etc/vxha/hooks.d"

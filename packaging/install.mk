@@ -59,6 +59,7 @@ endef
 
 .PHONY: install uninstall install-links uninstall-links
 install: $(foreach e,$(INSTALLED),$(call field,2,$(e))) ## install the programs and their files: PREFIX, DESTDIR
+	$(Q)DPKG_ROOT="$(DESTDIR)" VXHA_PREFIX="$(PREFIX)" packaging/upgrade-check
 	$(foreach e,$(INSTALLED),$(Q)$(call install_entry,$(e))$(newline))
 	$(Q)sed -i 's|@PREFIX@|$(PREFIX)|g' $(foreach e,$(TEMPLATES),"$(call destination,$(e))")
 	$(foreach l,$(COMPLETION_LINKS),$(Q)ln -sf vxha "$(DESTDIR)$(l)"$(newline))

@@ -4,7 +4,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <glob.h>
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -103,20 +102,6 @@ static void settle_mounts(const char *directory)
 			fprintf(stderr, "vxiod: cannot unmount %s: %s\n", path, strerror(-rc));
 		}
 		free(path);
-	}
-}
-
-static void settle_links(void)
-{
-	char pattern[PATH_MAX];
-	glob_t found;
-
-	snprintf(pattern, sizeof(pattern), "%s/rdsk/*/*", path_device_dir());
-	if (glob(pattern, GLOB_NOSORT, NULL, &found) == 0) {
-		for (size_t i = 0; i < found.gl_pathc; i++) {
-			place_unlink(path_device_dir(), found.gl_pathv[i]);
-		}
-		globfree(&found);
 	}
 }
 
@@ -221,7 +206,6 @@ int settle_run(bool starts, unsigned int limit_ms, char *out_reason)
 		rc = settle_disks(end_ms, out_reason);
 		fs_freeze_cleanup();
 		block_drivers_cleanup(); /* before what they are on */
-		settle_links();
 		settle_mounts("dsk");
 		settle_mounts("rdsk");
 	}

@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "base/conf/conf.h"
+#include "base/conf/conf_level.h"
 #include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/limits.h"
@@ -58,7 +59,7 @@ static void usage(FILE *out)
 	      "                     disks it had open, remove its dead devices, then exit with 0\n"
 	      "  -h, --help         this text\n"
 	      "      --version      the version\n\n"
-	      "A volume appears as the block device /dev/vx/dsk/GROUP/VOLUME (with compat = 2), as the\n"
+	      "A volume appears as the block device /dev/vx/dsk/GROUP/VOLUME, as the\n"
 	      "file /dev/vx/rdsk/GROUP/VOLUME, and as the NBD export GROUP/VOLUME of /run/vxha/" PATH_NBD_SOCKET ".\n",
 	      out);
 }
@@ -272,13 +273,22 @@ static int iod_main(struct daemon *daemon, struct conf *conf, const struct optio
 	if (conf_is_missing(conf, text)) {
 		log_warning("%s", text);
 	}
+
+	const enum conf_level level = conf_level_judge(conf, text);
+
+	if (level == CONF_LEVEL_REFUSED) {
+		log_err("%s", text);
+		conf_free(conf);
+		log_stop();
+		return 1;
+	}
+	iod.level_is_unconfirmed = level == CONF_LEVEL_NEW;
 	rc = loop_create(&iod.loop);
 	if (rc == 0) {
 		rc = wiring_init(&iod, front_table);
 	}
 	if (rc == 0) {
 		iod.resync_slow_ms = conf_get_number(iod.conf, CONF_resync_slow_ms);
-		iod.dsk_is_block = conf_get_number(iod.conf, CONF_compat) >= 2;
 		iod.limits.io_ms = conf_get_number(iod.conf, CONF_io_timeout_s) * 1000;
 		iod.limits.mirror_ms = conf_mirror_timeout_s(iod.conf) * 1000;
 		iod.outage_wait_s = conf_get_number(iod.conf, CONF_outage_wait_s);
@@ -388,6 +398,7 @@ int main(int argc, char **argv)
 		return 1;
 	}
 	rc = daemon_start("vxiod", options.foreground, &daemon, &pid);
+	conf_level_note_new();
 	if (rc != 0) {
 		if (rc == -VX_E_BUSY) {
 			fprintf(stderr, "vxiod: runs already as pid %d\n", (int)pid);

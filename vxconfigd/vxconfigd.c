@@ -14,6 +14,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/conf/conf_level.h"
 #include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/id.h"
@@ -37,8 +38,7 @@
 #include "vxconfigd/wiring.h"
 #include "vxconfigd/state/node_site.h"
 
-#define CONFIGD_MEMORY "groups" /* in the state folder */
-#define CONFIGD_DISKS "disks"	/* the same */
+#define CONFIGD_DISKS "disks"	/* in the state folder */
 
 struct configd_options {
 	bool foreground, debug, kill, reset;
@@ -139,7 +139,7 @@ static int configd_check_conf(const char *path)
 	for (enum conf_key key = 0; key < CONF_COUNT; key++) {
 		if (key == CONF_mirror_timeout_s) {
 			printf("%s = %u\n", conf_key_name(key), conf_mirror_timeout_s(conf));
-		} else {
+		} else if (key != CONF_compat || conf_is_set(conf, key)) {
 			printf("%s = %s\n", conf_key_name(key), conf_get(conf, key));
 		}
 	}
@@ -319,7 +319,7 @@ static int configd_open(struct configd_main *main_state, char *reason)
 		rc = -errno;
 	}
 	node_site_load();
-	snprintf(path, sizeof(path), "%s/" CONFIGD_MEMORY, path_state_dir());
+	snprintf(path, sizeof(path), "%s/" PATH_GROUP_MEMORY, path_state_dir());
 	rc = rc != 0 ? rc : configd_wire(configd);
 	rc = rc != 0 ? rc : worker_create(configd->loop, "vxconfigd-io", 0, &configd->worker);
 	rc = rc != 0 ? rc : memory_open(configd->worker, path, &configd->memory, reason);
@@ -378,7 +378,7 @@ static int configd_begin(struct configd_main *main_state, const struct configd_o
 	pid_t pid = 0;
 	int rc = conf_read(NULL, &main_state->configd.conf, reason);
 
-	if (rc != 0) {
+	if (rc != 0 || reset_check_vxiod(reason) != 0) {
 		fprintf(stderr, "vxconfigd: %s\n", reason);
 		return 1;
 	}
@@ -391,6 +391,7 @@ static int configd_begin(struct configd_main *main_state, const struct configd_o
 		configd_kill_running();
 	}
 	rc = daemon_start(CONFIGD_NAME, options->foreground, &main_state->daemon, &pid);
+	conf_level_note_new();
 	if (rc == -VX_E_BUSY && options->kill && !options->foreground) {
 		/* R16: the killed one was the master's: vxclustd was quicker */
 		printf("vxconfigd: the old one ended; vxclustd has started a new one (pid %d)\n",

@@ -113,7 +113,7 @@ int adm_fenced(const struct adm_options *options, int count, char **word)
 	int rc;
 
 	if (options->serve) {
-		return fence_helper_serve(count > 0 ? word[0] : NULL);
+		return fence_helper_serve();
 	}
 	if (count == 0) {
 		return adm_error(ADM_USAGE, "fenced: which node?");

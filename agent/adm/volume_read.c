@@ -16,16 +16,14 @@
 #include "base/limits.h"
 #include "base/paths.h"
 
-/* The raw files allow a probe of an exclusive volume. The vxiod of release 0.1.0 has none. */
+/* The raw files allow a probe of an exclusive volume. */
 static int device_read(const char *group, const char *volume)
 {
 	_Alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
 	char path[PATH_MAX];
 	struct stat status;
 
-	snprintf(path, sizeof(path), "%s/rdsk/%s", path_device_dir(), group);
-	snprintf(path, sizeof(path), "%s/%s/%s/%s", path_device_dir(),
-		 stat(path, &status) == 0 ? "rdsk" : "dsk", group, volume);
+	snprintf(path, sizeof(path), "%s/rdsk/%s/%s", path_device_dir(), group, volume);
 	if (stat(path, &status) == 0 && S_ISSOCK(status.st_mode)) {
 		return 0; /* vxiod is just making the device. */
 	}

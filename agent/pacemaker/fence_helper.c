@@ -29,7 +29,6 @@ struct helper {
 	uint64_t look_ms;      /* when to look; 0: nobody asked */
 	uint64_t serial;
 	bool failed; /* vxclustd cannot be told */
-	enum fence_what last_word; /* the last one that vxclustd knows */
 	bool reservations;  /* a fencing can leave the node running, as last read */
 	uint64_t cib_stamp; /* ... from this saved configuration */
 };
@@ -39,9 +38,6 @@ static void helper_say(struct helper *helper, const struct fence_word *word)
 	char text[VX_FENCE_TEXT_MAX];
 	size_t length = fence_text_word(text, word);
 
-	if (word->what > helper->last_word) {
-		return;
-	}
 	if (length > 0 && send(STDIN_FILENO, text, length, MSG_NOSIGNAL) < 0) {
 		helper->failed = true;
 	}
@@ -199,12 +195,9 @@ static int helper_wait_ms(const struct helper *helper)
 	return at > now ? (int)(at - now) : 0;
 }
 
-int fence_helper_serve(const char *version)
+int fence_helper_serve(void)
 {
-	struct helper helper = {
-		.error = -ENOTCONN,
-		.last_word = version == NULL ? FENCE_LOST : strcmp(version, "2") == 0 ? FENCE_UNCOVERED : FENCE_DISABLED,
-	};
+	struct helper helper = { .error = -ENOTCONN };
 	int rc = fencer_open(&helper.fencer);
 
 	if (rc != 0) {

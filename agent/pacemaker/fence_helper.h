@@ -5,10 +5,7 @@
 
 #include <stdbool.h>
 
-/*
- * Until vxclustd closes its end of standard input, which it does also when it dies: exit code.
- * version: the FENCE_TEXT_VERSION of vxclustd, or NULL (fence_text.h).
- */
-int fence_helper_serve(const char *version);
+/* Until vxclustd closes its end of standard input, which it does also when it dies: exit code. */
+int fence_helper_serve(void);
 
 #endif

@@ -13,8 +13,7 @@
  *              disabled 0|1                      is stonith-enabled false?
  *
  * After an upgrade of the package, an older vxclustd may start a newer helper, and takes words that it does not know
- * for a fault. So it passes its FENCE_TEXT_VERSION as an operand. Release 0.1.0 passes none, and knows the first three
- * words. Version 2 lacks only the last one.
+ * for a fault. So it passes its FENCE_TEXT_VERSION as an operand. Every supported release knows all of these words.
  */
 #ifndef VX_AGENT_FENCE_TEXT_H
 #define VX_AGENT_FENCE_TEXT_H

@@ -247,9 +247,9 @@ bool conf_is_missing(const struct conf *conf, char *out_text)
 	}
 	snprintf(out_text, VX_REASON_MAX,
 		 "%s does not exist, the defaults are used:", path_conf_file());
-	for (int i = 0; i < CONF_COUNT; i++) {
+	for (int i = CONF_compat + 1; i < CONF_COUNT; i++) {
 		length = strlen(out_text);
-		snprintf(out_text + length, VX_REASON_MAX - length, "%s %s=%s", i > 0 ? "," : "",
+		snprintf(out_text + length, VX_REASON_MAX - length, "%s %s=%s", i > CONF_compat + 1 ? "," : "",
 			 conf_table[i].name, conf->value[i]);
 	}
 	return true;
@@ -263,6 +263,11 @@ const char *conf_warning(const struct conf *conf, size_t index)
 const char *conf_get(const struct conf *conf, enum conf_key key)
 {
 	return conf->value[key];
+}
+
+bool conf_is_set(const struct conf *conf, enum conf_key key)
+{
+	return conf->is_set[key];
 }
 
 bool conf_get_bool(const struct conf *conf, enum conf_key key)

@@ -14,7 +14,7 @@
 
 /* X(key, default, what a value may be: words, "LEAST-MOST" or "" for a list of patterns, meaning) */
 #define CONF_KEYS(X) \
-	X(compat, "1", "1-2", "1 = behave as release 0.1.0, 2 = as VxVM") \
+	X(compat, "2", "1-2", "only for an upgrade from release 0.5.0 or earlier; 1 is refused") \
 	X(block_driver, "auto", "auto|ublk|loop", "what makes the block devices of volumes") \
 	X(disks, "/dev/disk/by-id/*", "", "shell patterns of the disks that vxha may see") \
 	X(disk_identity, "wwid", "wwid|node", "whether a disk has the same WWID on all nodes") \
@@ -67,6 +67,8 @@ const char *conf_warning(const struct conf *conf, size_t index);
  * pattern has a backslash before it (conf_pattern_length()).
  */
 const char *conf_get(const struct conf *conf, enum conf_key key);
+/* Returns true if the file has the key. */
+bool conf_is_set(const struct conf *conf, enum conf_key key);
 bool conf_get_bool(const struct conf *conf, enum conf_key key);
 unsigned int conf_get_number(const struct conf *conf, enum conf_key key);
 /* Returns the value in force: in a file that sets only io_timeout_s, that is the one limit. */

@@ -89,7 +89,6 @@ static void view_member_left(struct view_core *core, const struct view_member *m
 		.nodeid = member->nodeid,
 		.nid = member->nid,
 		.incarnation = member->incarnation,
-		.fenced_at = member->fenced_at,
 		.how = word != NULL ? word->how : VIEW_LOST,
 		.equal = word != NULL && word->equal,
 	};
@@ -123,7 +122,7 @@ static void view_lost(struct view_core *core, struct view_effects *fx)
 	if (core->state == VS_ABORTING || MUTANT(R1_CLOSE)) {
 		return;
 	}
-	if (core->settled && (core->view.protocol >= VX_PROTOCOL_FENCING_IO || MUTANT(R38_PROTOCOL))) {
+	if (core->settled) {
 		core->io = view_io_allowed(core);
 	}
 	view_limit_io(core, view_io_allowed(core), fx);

@@ -26,7 +26,6 @@ struct view_ring {
 struct view_member {
 	uint32_t nodeid, nid;
 	uint64_t incarnation, joined_epoch;
-	uint64_t fenced_at; /* for older programs: when the view was made, seconds */
 	int32_t preference;
 	uint32_t proto_min, proto_max; /* protocol versions that it speaks (R21) */
 	bool leaving;		       /* it waits until it can leave (R19) */
@@ -40,7 +39,7 @@ enum view_io { VIEW_IO_NONE, VIEW_IO_EXCLUSIVE, VIEW_IO_ALL };
 
 struct view_leaver {
 	uint32_t nodeid, nid;
-	uint64_t incarnation, fenced_at;
+	uint64_t incarnation;
 	enum view_how how;
 	bool equal;  /* ... cleanly, and so were the plexes of volumes without a log (R12) */
 	bool proven; /* off: an installed view says so; does not travel */
@@ -193,7 +192,6 @@ struct view_event {
 	size_t durable_count;
 	const uint64_t *open_claim; /* SURVEYED: claimed, and no content of that epoch yet */
 	size_t open_claim_count;
-	uint64_t wall_s; /* SURVEYED: the clock of this node, for older programs */
 	uint32_t fenced; /* FENCED: node id; 0: all (fencing is off) */
 };
 

@@ -200,7 +200,6 @@ void view_coord_build(struct view_core *core)
 
 			struct view_member member = hello->self;
 
-			member.fenced_at = core->wall_s;
 			if (fresh == 1) {
 				member.joined_epoch = next->epoch;
 				member.nid = view_nid_choose(core, &member);

@@ -245,7 +245,6 @@ static void view_coord_former(struct view_core *core, const struct view_member *
 		struct view_leaver leaver = { .nodeid = member[i].nodeid,
 					      .nid = member[i].nid,
 					      .incarnation = member[i].incarnation,
-					      .fenced_at = member[i].fenced_at,
 					      .how = VIEW_LOST };
 
 		if (!view_coord_present(core, member[i].nodeid, member[i].incarnation)) {
@@ -484,7 +483,6 @@ void view_coord_surveyed(struct view_core *core, const struct view_event *event,
 		view_coord_consider(core, fx);
 		return;
 	}
-	core->wall_s = event->wall_s;
 	view_coord_former(core, event->durable, MUTANT(R5_DURABLE) ? 0 : event->durable_count);
 	if (core->coord == VC_VERIFY) {
 		if (view_peer_claims(core, event) || core->max_epoch > core->next.epoch ||

@@ -126,7 +126,6 @@ struct view_core {
 	uint64_t max_epoch, survey_epoch;
 	bool surveyed;
 	bool coord_failed; /* its last survey or claim did */
-	uint64_t wall_s; /* when that was */
 
 	/* two_node (R20) */
 	uint32_t peer; /* the other node; 0: a majority is needed */

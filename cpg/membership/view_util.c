@@ -176,7 +176,6 @@ static void view_leaver_merge(struct view_leaver *to, const struct view_leaver *
 	to->proven = !to_open && !from_open;
 	to->how = view_how_worse(to->how, from->how);
 	to->equal = to->equal && from->equal;
-	to->fenced_at = to->fenced_at > from->fenced_at ? to->fenced_at : from->fenced_at;
 }
 
 /* Adds or keeps; a word of the node itself (clean, aborted) is better than "lost". */

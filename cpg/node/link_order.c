@@ -81,19 +81,12 @@ static bool order_has(const struct link_order *order, uint32_t number)
 }
 
 /* The host decides where it serves. Among those links this node keeps to its own, if it has any. */
-static struct link_order order_towards(const struct corosync_link *link, const Vx__Exports *exports,
-				       const struct link_order *own)
+static struct link_order order_towards(const Vx__Exports *exports, const struct link_order *own)
 {
 	struct link_order served = { .count = 0 }, common = { .count = 0 };
 
 	for (size_t i = 0; exports != NULL && i < exports->n_link && i < VX_LINKS_MAX; i++) {
 		served.number[served.count++] = exports->link[i];
-	}
-	for (uint32_t number = 0; exports != NULL && served.count == 0 && number < VX_LINKS_MAX;
-	     number++) {
-		if (strcmp(link[number].address, exports->address) == 0) { /* release 0.4.0 */
-			served.number[served.count++] = number;
-		}
 	}
 	for (size_t i = 0; i < served.count; i++) {
 		if (order_has(own, served.number[i])) {
@@ -126,9 +119,7 @@ void link_order_describe(const struct corosync_links *links, uint32_t self,
 			 const struct link_order *own, Vx__Peer *peer)
 {
 	const struct link_order order =
-		peer->nodeid == self
-			? *own
-			: order_towards(links_of(links, peer->nodeid), peer->exports, own);
+		peer->nodeid == self ? *own : order_towards(peer->exports, own);
 
 	for (size_t i = 0; i < order.count; i++) {
 		peer_add_link(peer, links, order.number[i], true);

@@ -357,7 +357,7 @@ static void client_up(struct node *node, enum node_client client, struct ipc_pee
 		 ipc_peer_pid(peer));
 	if (client == NODE_IOD) {
 		node->iod_clean = reg->clean;
-		node->exports.iod_has_links = reg->has_links;
+		node->iod_is_old = !reg->has_links;
 	} else {
 		node->configd_rounds = reg->rounds;
 		node_configd_registered(node);

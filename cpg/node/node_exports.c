@@ -55,13 +55,11 @@ static void exports_announce(struct node *node, bool repeats)
 	}
 	exports.n_disk = order.is_unknown ? 0 : exports.n_disk;
 	exports.port = conf_get_number(node->conf, CONF_data_port);
-	if (all->iod_has_links) {
-		exports.has_links = true;
-		exports.link = order.number;
-		exports.n_link = order.count;
-		exports.key_id = key_id;
-		exports.n_key_id = data_keys_list(&node->links.keys, key_id);
-	}
+	exports.has_links = true; /* Release 0.5.0 takes a node without it for an older one. */
+	exports.link = order.number;
+	exports.n_link = order.count;
+	exports.key_id = key_id;
+	exports.n_key_id = data_keys_list(&node->links.keys, key_id);
 	if (!repeats && all->announced != NULL && proto_equal(all->announced, &exports)) {
 		return;
 	}
@@ -130,9 +128,7 @@ static void peers_send(struct node *node, enum node_client client)
 	msg.peers->self = node->info.self;
 	msg.peers->encryption = encryption_of(node);
 	msg.peers->has_key = key != NULL;
-	/* V199: an older vxiod would use the key without the encryption that is required. */
-	if (client == NODE_IOD && all->is_in_use && key != NULL &&
-	    (all->iod_has_links || msg.peers->encryption != VX__ENCRYPTION__ENCRYPTION_ON)) {
+	if (client == NODE_IOD && all->is_in_use && key != NULL) {
 		msg.peers->key = (ProtobufCBinaryData){ key->length, (uint8_t *)key->bytes };
 	}
 	node_client_tell(node, client, &msg);

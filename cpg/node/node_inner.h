@@ -145,7 +145,6 @@ struct node_exports {
 	bool has_ring;	 /* Corosync has reported one since the join */
 	bool is_in_use;	 /* The clients have a list that is not empty. */
 	bool had_link; /* Corosync has had a link for data_link since vxclustd started. */
-	bool iod_has_links; /* vxiod is not of release 0.4.0 */
 };
 
 /* The links and the key that Corosync uses (R37). */
@@ -214,6 +213,7 @@ struct node {
 	struct round_keeper kept;  /* ... these */
 	struct loop_timer kept_timer;
 	bool iod_clean;
+	bool iod_is_old; /* R21: it is older than release 0.5.0 */
 	bool configd_stopped; /* by hand: not lost */
 	bool configd_died;    /* and is to be started again */
 	bool configd_left;    /* it did not last: not any more */

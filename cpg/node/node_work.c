@@ -51,7 +51,6 @@ static void work_end(struct node_work *work)
 				    .unclean = ended.unclean,
 				    .equal = ended.equal,
 				    .io_runs = ended.io_runs,
-				    .wall_s = clock_wall_ms() / 1000u,
 				    .durable = ended.durable,
 				    .durable_count = ended.durable_count,
 				    .open_claim = ended.open_claim,

@@ -73,9 +73,9 @@ int packet_decode(const void *data, size_t length, Vx__Cpg **out_msg)
 /* ---- what has the same name in the schema and in the view core ---- */
 
 #define COPY(field) to->field = from->field;
-#define MEMBER_FIELDS(X) X(nodeid) X(nid) X(incarnation) X(joined_epoch) X(fenced_at) X(preference) \
+#define MEMBER_FIELDS(X) X(nodeid) X(nid) X(incarnation) X(joined_epoch) X(preference) \
 	X(proto_min) X(proto_max) X(leaving) X(claims)
-#define LEAVER_FIELDS(X) X(nodeid) X(nid) X(incarnation) X(fenced_at) X(equal)
+#define LEAVER_FIELDS(X) X(nodeid) X(nid) X(incarnation) X(equal)
 #define VIEW_FIELDS(X) X(epoch) X(master) X(protocol) X(cold) X(unfolded)
 #define HELLO_FIELDS(X) X(round) X(coordinator) X(member) X(let_go) X(ran) X(last_epoch) X(protocol) X(watched) X(io_runs)
 

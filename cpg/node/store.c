@@ -16,7 +16,6 @@
 #include "base/state_file.h"
 #include "vxha.pb-c.h"
 
-#define STORE_FILE "vxclustd.state"
 #define STORE_REASON "last-reason"
 #define STORE_HEAD 4 /* crc32c of the packed message behind it */
 #define STORE_BYTES_MAX 512 /* older programs read no more */
@@ -35,7 +34,7 @@ int store_read(struct store *out_store)
 	uint8_t data[STORE_BYTES_MAX];
 
 	memset(out_store, 0, sizeof(*out_store));
-	store_path(STORE_FILE, path);
+	store_path(PATH_NODE_STATE, path);
 
 	int fd = open(path, O_RDONLY | O_CLOEXEC);
 
@@ -107,7 +106,7 @@ int store_write(const struct store *store)
 	struct cursor cursor = cursor_write(data, STORE_HEAD);
 
 	cursor_put(&cursor, crc32c(0, data + STORE_HEAD, length), STORE_HEAD);
-	store_path(STORE_FILE, path);
+	store_path(PATH_NODE_STATE, path);
 	store_write_reason(store);
 	return state_file_write(path, data, length + STORE_HEAD, STORE_BYTES_MAX);
 }
@@ -116,12 +115,12 @@ int store_reserve(void)
 {
 	char path[PATH_MAX];
 
-	store_path(STORE_FILE, path);
+	store_path(PATH_NODE_STATE, path);
 	return state_file_reserve(path, STORE_BYTES_MAX);
 }
 
 void store_explain(int error, char out_reason[VX_REASON_MAX])
 {
-	snprintf(out_reason, VX_REASON_MAX, "%s/" STORE_FILE " cannot be written: %s",
+	snprintf(out_reason, VX_REASON_MAX, "%s/" PATH_NODE_STATE " cannot be written: %s",
 		 path_state_dir(), vx_strerror(error));
 }

@@ -56,7 +56,7 @@ check "a mistyped key is refused" refuses "Line 2: unknown key 'relocation_delay
 check "... and so is a value out of range" refuses 'io_threads = 99: may be 0-8' conf "$(conf '"io_threads": 99')"
 check_is "... and the file stays" 'Debug: yes' "$(cat "$WORK/vxha.conf")"
 good=$(conf '"debug": false, "data_encryption": false, "disks": ["/dev/sdb", "/srv/my disk"]')
-check "check mode gives the settings" gives '.changed and .settings.debug == "no" and .settings.compat == "1"' conf "$good, $CHECK"
+check "check mode gives the settings" gives '.changed and .settings.debug == "no" and .settings.realtime == "yes"' conf "$good, $CHECK"
 check "good keys are written after that" gives .changed conf "$good"
 check_is "... in the forms of the file" $'debug = no\ndata_encryption = off\ndisks = /dev/sdb "/srv/my disk"' "$(cat "$WORK/vxha.conf")"
 check "... and only once" gives '.changed == false' conf "$good"
@@ -105,11 +105,8 @@ check "check mode reports an unknown group" refuses 'no disk group other' volume
 	"\"group\": \"other\", \"name\": \"db\", \"size\": \"1g\", \"group_pending\": false, $CHECK"
 check "a volume of a destroyed group is absent" gives '.changed == false' volume '"group": "other", "name": "db", "state": "absent"'
 check "... but not one of a deported group" refuses 'not imported' volume '"group": "deported", "name": "db", "state": "absent"'
-check "a new file system gets its block device despite block=off" gives '.warnings and (.commands[0] | [scan("block=o.")] == ["block=on"])' \
-	volume "\"group\": \"data\", \"name\": \"new\", \"size\": \"1g\", \"fstype\": \"xfs\", \"attributes\": {\"block\": false}, $CHECK"
-mock vxprint "*) echo '{\"groups\": [{\"records\": [{\"block\": false}]}]}'"
+check "needs_block is accepted, and changes nothing" gives '.changed == false' volume "$volume, \"needs_block\": true, $CHECK"
 mock vxvol
-check "a volume that exists gets one for its mount" gives '.commands == ["vxvol -g data set block=on db"]' volume "$volume, \"needs_block\": true, $CHECK"
 resource_has() {	# resource_has AGENT NAME=VALUE...
 	local pair pairs=''
 

@@ -30,7 +30,7 @@ def measure_size(part: Part, volumes: int, rounds: int) -> None:
     for _ in range(rounds):
         names = " ".join(f"more{number}" for number in range(MAKES))
         part.note(f"make {volumes}", 1000 / MAKES * part.seconds(
-            f"for name in {names}; do vxassist -g {GROUP} make $name {' '.join(LAYOUT)}; done"))
+            f"for name in {names}; do vxassist -g {GROUP} -b make $name {' '.join(LAYOUT)}; done"))
         part.sh(f"vxassist -g {GROUP} remove volume {names}")
     for took_ms in measure_leave_and_join(part.lab, rounds)["leave"]:
         part.note(f"leave {volumes}", took_ms)
@@ -44,7 +44,7 @@ def measure_size(part: Part, volumes: int, rounds: int) -> None:
 
 def run(tree: str, rounds: int) -> Result:
     def steps(part: Part) -> None:
-        part.start(SIZES[-1][1], 32, compat=1)
+        part.start(SIZES[-1][1], 32)
         for before, after in zip(((0, 0), *SIZES), SIZES):
             say(f"{after[0]} volumes on {after[1]} disks")
             grow(part, before, after)

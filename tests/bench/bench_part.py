@@ -29,11 +29,9 @@ class Part:
         self.name, self.lab, self.why = name, Lab(tree), ""
         self.values: dict[str, list[float]] = {}
 
-    def start(self, disks: int, size_mib: int, *options: str, compat: int = 2,
-              of_node: dict[str, str] | None = None) -> None:
-        """At level 2 a command waits for its copies, and each volume has a block device."""
+    def start(self, disks: int, size_mib: int, *options: str, of_node: dict[str, str] | None = None) -> None:
         self.lab.up(disks, size_mib, *options)
-        start_product(self.lab, f"compat = {compat}", of_node=of_node)
+        start_product(self.lab, of_node=of_node)
 
     def measure(self, steps: Callable[["Part"], None]) -> None:
         """A failure keeps what was measured before it."""

@@ -235,7 +235,7 @@ void configd_ends(uint32_t node, bool equal);
 void configd_closed(void);	    /* the view */
 bool configd_may_stop(void);	    /* nothing is being committed (R9) */
 void configd_make_volume(void);
-void configd_upgrade(void); /* to the protocol with change maps; a log without them is converted */
+void configd_upgrade(void); /* a log without change maps is converted */
 void configd_command(const char *format, ...) __attribute__((format(printf, 1, 2)));
 bool configd_is_idle(void);
 /* Is there a log of a change that was given up? It counts as all dirty (V33), until somebody folds it. */

@@ -90,7 +90,7 @@ void configd_init(void)
 		sample_do(c.s, "vxdg -g data set diskdetpolicy=local");
 	}
 	if (dsim_chance(25)) {
-		c.s->env.protocol = feature_protocol(FEATURE_CHANGE_MAPS) - 1;
+		c.s->has_old_logs = true;
 	}
 	configd_make_volume();
 }
@@ -492,7 +492,7 @@ void configd_upgrade(void)
 
 	memset(&want, 0, sizeof(want));
 	want.converts = true;
-	c.s->env.protocol = VX_PROTOCOL_MAX;
+	c.s->has_old_logs = false;
 	want_add(&want);
 }
 
@@ -519,7 +519,7 @@ void configd_on_message(uint32_t node, const Vx__Ipc *msg)
 		}
 		dsim.resyncs++;
 		want_add(&want);
-	} else if (msg->body_case == VX__IPC__BODY_IOD_REACHED && protocol_has(c.s->env.protocol, FEATURE_RESUME_POINTS)) {
+	} else if (msg->body_case == VX__IPC__BODY_IOD_REACHED) {
 		want.reached = msg->iod_reached->len;
 		want.attaches = msg->iod_reached->n_number;
 		memcpy(want.attach, msg->iod_reached->number, want.attaches * sizeof(want.attach[0]));
@@ -614,7 +614,7 @@ void configd_take_over(uint64_t epoch, uint32_t members, uint32_t joiners, uint3
 	}
 	c.members = members;
 	c.master = master;
-	maps_carry(config, epoch, c.s->env.protocol, true);
+	maps_carry(config, epoch, true);
 	since_carry(config, epoch, false);
 	if (joiners != 0 || c.loaded == 0) {
 		before = proto_clone(config);

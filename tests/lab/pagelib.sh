@@ -242,7 +242,7 @@ page_cluster_start() {
 		# shellcheck disable=SC2016 # the node expands it
 		check "node $node has the disks lun1 to lun6" at "$node" 'mkdir -p /etc/vxha /etc/luns
 			for i in 1 2 3 4 5 6; do ln -s /dev/vxdisk/d$i /etc/luns/lun$i; done
-			printf "disks = /etc/luns/*\ncompat = 2\n" >/etc/vxha/vxha.conf'
+			printf "disks = /etc/luns/*\n" >/etc/vxha/vxha.conf'
 	done
 	check "Pacemaker starts vxha" at a "sh $PAGE_TREE/crm-examples/10-vxclust-demo.pcs.sh"
 	check "all nodes are members" all_joined

@@ -29,10 +29,24 @@ case $RELEASE in
 0.4.0) OLD_BUILD=build/released-0.4.0 OLD_PROTOCOL=26 OLD_FORMAT=1.4 UNCACHED=rdsk ;;
 0.5.0) OLD_BUILD=build/released-0.5.0 OLD_PROTOCOL=27 OLD_FORMAT=1.5 UNCACHED=rdsk ;;
 esac
-[ "$RELEASE" = 0.1.0 ] || CONFIGURE+=" && echo 'compat = 2' >>/etc/vxha/vxha.conf"
-DEVICE=/dev/vx/$UNCACHED/data/vol1
-STAMPED="$UNCACHED/data/vol1 $UNCACHED/data/layered blk/data/block dsk/more/striped"
-FIXED=/dev/vx/$UNCACHED/more/fixed
+[ "$RELEASE" = 0.1.0 ] || setting compat 2
+
+paths_set() {
+	DEVICE=/dev/vx/$UNCACHED/data/vol1
+	STAMPED="$UNCACHED/data/vol1 $UNCACHED/data/layered blk/data/block dsk/more/striped"
+	FIXED=/dev/vx/$UNCACHED/more/fixed
+}
+
+# The changelog's step for release 0.1.0, on stopped nodes that have the new program.
+level_change() {
+	[ "$RELEASE" = 0.1.0 ] || return 0
+	check "the new vxiod refuses the state of the release" fails_with 'may have run here at level 1' a sh -c "$CONFIGURE && vxiod"
+	setting compat 2
+	UNCACHED=rdsk
+	paths_set
+}
+
+paths_set
 SNAPSHOT=/dev/vx/rdsk/data/snap
 PRIVATE=/dev/vx/rdsk/local/home
 SPARE_BLOCK=6141 # the writers end before this block
@@ -115,6 +129,30 @@ protocol_raise() {	# protocol_raise NODE: all nodes run the new program
 	newest=$(newest_protocol "$1")
 	check "vxdctl upgrade succeeds" on "$1" vxdctl upgrade
 	wait_for 20 "all nodes run protocol $newest" protocol_is "$newest"
+}
+
+# The resources of release 0.5.0 may name /dev/vx/blk. Pacemaker moves this one off each node that is upgraded.
+mount_make() {
+	check "a file system is made on a device in /dev/vx/blk" on a sh -ec 'vxassist -g data make files 8m nmirror=2 block=on
+		mkfs.ext4 -q /dev/vx/blk/data/files'
+	check "... and Pacemaker mounts it" on a sh -ec 'pcs cluster cib /tmp/cib
+		pcs -f /tmp/cib resource create files ocf:heartbeat:Filesystem device=/dev/vx/blk/data/files directory=/mnt fstype=ext4 \
+			op monitor interval=2s
+		clone=$(crm_resource --list | sed -n "s/.*Clone Set: \([^ ]*data[^ ]*\) .*/\1/p")
+		pcs -f /tmp/cib constraint order "${clone:-vxclust-clone}" then files
+		pcs -f /tmp/cib constraint colocation add files with "${clone:-vxclust-clone}"
+		pcs cluster cib-push /tmp/cib --config'
+	mount_moves a
+}
+
+mount_moves() {	# mount_moves NODE: the mount goes there, has the lines of all earlier moves, and gets another
+	check "the mount is sent to $1" on "$1" cibadmin --modify --allow-create --scope constraints \
+		--xml-text "<rsc_location id='files-node' rsc='files' node='$1' score='INFINITY'/>"
+	wait_for 90 "... and arrives" on "$1" mountpoint /mnt
+	touch "$WORK/moves"
+	check "... with what was written to it" on "$1" sh -ec "touch /mnt/moves; cmp /mnt/moves $WORK/moves
+		echo $1 | tee -a $WORK/moves >>/mnt/moves; sync /mnt/moves"
+	check "... and its resource has not failed" not output_has files on "$1" crm_mon -1 --exclude=all --include=failures
 }
 
 volumes_make() {
@@ -410,10 +448,10 @@ mirrors_are_equal() {
 }
 
 # What no upgrade may change: the records with their places on the disks, and the ids of groups and disks.
-# The logs are left out: they get change maps after the upgrade, and grow for that.
+# The logs are left out: they get change maps after the upgrade, and grow for that. Release 0.1.0 prints the usage type in column 3.
 layout_print() {
 	on "$1" sh -ec 'for group in data more; do
-		vxprint -g $group -ht | grep -v " LOG " | awk "\$1 ~ /^(dg|sd|sv)\$/ { print } \$1 ~ /^(v|pl)\$/ { print \$1, \$2, \$3, \$6, \$7 }"
+		vxprint -g $group -ht | grep -v " LOG " | awk "\$1 ~ /^(dg|sd|sv)\$/ { \$1 = \$1; print } \$1 ~ /^(v|pl)\$/ { print \$1, \$2, \$3 == \"-\" ? \$9 : \$3, \$6, \$7 }"
 	done'
 }
 

@@ -9,14 +9,15 @@ set -u
 # shellcheck source=tests/ocf/lib.sh
 . "${0%/*}/lib.sh"
 
+# Only an upgrade needs the key compat.
 sample_is_complete() {
 	sed -n 's/^#\([a-z_]* = .*\)/\1/p' "$tree/packaging/vxha.conf" | sort >"$work/sample"
-	sed -n 's/^	X(\([a-z_]*\), "\([^"]*\)".*/\1 = \2/p' "$tree/base/conf/conf.h" | sort >"$work/code"
+	sed -n 's/^	X(\([a-z_]*\), "\([^"]*\)".*/\1 = \2/p' "$tree/base/conf/conf.h" | grep -v '^compat ' | sort >"$work/code"
 	[ -s "$work/code" ] && diff "$work/code" "$work/sample"
 }
 
-sets_only_compat() {
-	[ "$(grep -v '^#' "$tree/packaging/vxha.conf" | grep .)" = 'compat = 2' ]
+sets_nothing() {
+	! grep -v '^#' "$tree/packaging/vxha.conf" | grep .
 }
 
 # Every file that a user has to find is there, and nothing is offered that is not.
@@ -111,7 +112,7 @@ completion() {
 }
 
 check "vxha.conf: the sample has all keys with their defaults" sample_is_complete
-check "vxha.conf: the sample sets only the compatibility level" sets_only_compat
+check "vxha.conf: the sample sets nothing" sets_nothing
 check "what is installed has its manual page and completion" installs
 check "the examples are installed, and uninstalled" examples_are_installed
 check "the main package is built and installed without net-snmp" snmp_is_apart

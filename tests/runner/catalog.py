@@ -13,7 +13,7 @@ RELEASES = ["0.5.0", "0.4.0", "0.3.0", "0.2.0", "0.1.0"]
 # The arguments of make for each name that a test can need. The builds run one at a time, in this order.
 BUILDS = {
     "faults": ["SAN=", "FAULTS=1", "stage"],
-    "protocol-23": ["SAN=", "PROTOCOL_MAX=23", "stage"],
+    "protocol-27": ["SAN=", "PROTOCOL_MAX=27", "stage"],
     **{f"released-{version}": ["released", f"RELEASES={version}"] for version in RELEASES},
     "units": ["SAN="],
     "units-san": [f"SAN={SANITIZERS or 'address,undefined'}", "CFLAGS=-O0 -g1"],  # -O2 takes three times as long.

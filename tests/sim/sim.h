@@ -33,7 +33,7 @@
 #define SIM_CLIENTS 8
 /* The simulated programs negotiate among more versions than exist (R21). */
 #define SIM_PROTOCOL_MIN VX_PROTOCOL_MIN
-#define SIM_PROTOCOL_MAX VX_PROTOCOL_MAX
+#define SIM_PROTOCOL_MAX (VX_PROTOCOL_MIN + 2) /* Only three versions let two ranges miss each other. */
 #define SIM_IPC_US 30	      /* always the same: a connection keeps its order */
 #define SIM_MS UINT64_C(1000) /* time is in microseconds */
 #define SIM_S UINT64_C(1000000)

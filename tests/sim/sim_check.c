@@ -34,7 +34,7 @@
  *   I30  a change is applied when the ACK of each member with a vxconfigd was delivered (T5)
  *   I31  no survey makes a member that was never fenced take itself for fenced (R28; sim_survey.c)
  *   I32  no node takes a view while its gate is open (R38)
- *   I33  I/O goes on in a closed view only with quorum and protocol 27, and all of it only while
+ *   I33  I/O goes on in a closed view only with quorum, and all of it only while
  *        each lost member is outside the ring (R38)
  *   (I7 is a promise of Corosync, and I8 is about keys, of which there are none)
  *   LIVE after the last fault all nodes become members that run, and all answers are known
@@ -333,8 +333,8 @@ void check_scope(struct sim *sim, uint32_t node)
 	const struct sim_clustd *clustd = &sim->node[node].clustd;
 	const struct view *view = view_current(clustd->core);
 
-	if (clustd->io != VIEW_IO_NONE && (view == NULL || view->protocol < VX_PROTOCOL_FENCING_IO)) {
-		sim_fail(sim, "I33 node %u lets I/O go on in a view of an older protocol", node);
+	if (clustd->io != VIEW_IO_NONE && view == NULL) {
+		sim_fail(sim, "I33 node %u lets I/O go on without a view", node);
 	}
 }
 

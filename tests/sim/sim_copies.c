@@ -292,7 +292,6 @@ static void disk_members(struct sim_disk_task *task, const struct copies_found *
 					      .nid = member->nid,
 					      .incarnation = member->incarnation,
 					      .joined_epoch = member->joined_epoch,
-					      .fenced_at = member->fenced_at,
 					      .claims = member->claims };
 	}
 }
@@ -397,7 +396,6 @@ static Vx__Checkpoint *op_checkpoint(struct sim *sim, const struct sim_disk_task
 		member[i].nid = task->member[i].nid;
 		member[i].incarnation = task->member[i].incarnation;
 		member[i].joined_epoch = task->member[i].joined_epoch;
-		member[i].fenced_at = task->member[i].fenced_at;
 		checkpoint->durable[i] = &member[i];
 	}
 	return checkpoint;

@@ -22,7 +22,7 @@ FOURTH=d4 # the disk that the group lacks at first; node a has it in either kind
 DEVICE=/dev/vx/rdsk/$GROUP/$VOLUME
 NBD="nbd+unix:///$GROUP/$VOLUME?socket=/run/vxha/nbd.sock"
 # shellcheck disable=SC2089 # typed in a node's shell
-CONFIGURE="mkdir -p /etc/vxha && printf 'disks = /dev/vxdisk/*\ncompat = 2\n' >/etc/vxha/vxha.conf"
+CONFIGURE="mkdir -p /etc/vxha && printf 'disks = /dev/vxdisk/*\n' >/etc/vxha/vxha.conf"
 STAMP=$TREE/build/tests/stamp
 OUT=''
 WORK=$TREE/build/story-$$
@@ -189,7 +189,7 @@ same_print() {
 	done
 }
 
-group_state() {	# group_state NODE: the STATE column of vxdg list, as at level 1
+group_state() {	# group_state NODE: the STATE column of vxdg list, without ",cds"
 	on "$1" vxdg list 2>/dev/null | awk -v g="$GROUP" '$1 == g { sub(/,cds$/, "", $2); print $2 }'
 }
 

@@ -13,7 +13,7 @@
 typed() {
 	local status=0
 	begins typed "$@"
-	OUT=$(on "$1" sh -c "$2" 2>&1) || status=$?
+	OUT=$(on "$1" sh -c "${2/ make / ${MAKE_OPTION:-}make }" 2>&1) || status=$?
 	OUT=$(sed '/^Warning: Unable to detect init system/d' <<<"$OUT") # pcs: a lab node has none
 	show "$1# $2" "$OUT"
 	[ "$status" = 0 ] || fails "this command must succeed" "exit status $status"

@@ -578,7 +578,6 @@ int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_
 	conf->exclusive = vol->exclusive;
 	conf->withheld = vol->zeroing != 0;
 	conf->zeroing = vol->layered ? 0 : vol->zeroing;
-	conf->has_block_device = vol->block;
 	conf->awaits_image = volume_awaits_image(vol);
 	conf->is_of_backup = conf->awaits_image || volume_is_backup_snapshot(vol);
 	conf->is_snapshot = vol->snapshot_of != 0;

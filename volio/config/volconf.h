@@ -107,7 +107,6 @@ struct volconf {
 	bool withheld;	/* V91: it has no devices, because it or a subvolume is being zeroed */
 	uint64_t zeroing; /* V91: its resync writes zeroes to all plexes, and reports this number; 0: it copies */
 	bool reclaims; /* V121: that resync only discards */
-	bool has_block_device; /* V47 */
 	bool awaits_image;     /* V203 */
 	bool is_of_backup;     /* V204: vxbackup reads or writes it */
 	char log_dgid[128];    /* D51: the blocks of its logs carry this group id ... */

@@ -486,21 +486,6 @@ struct lease_gate *disk_leases_gate(const struct iod *iod, const char *diskid)
 	return lease != NULL && lease->is_active && !LIFE_MUTANT(V96_GATE) ? &lease->gate : NULL;
 }
 
-/* The vxconfigd of an older release has loaded the group without leases. */
-static void leases_gate_open_disks(struct iod *iod, const char *dgid)
-{
-	const struct iod_group *group = iod_group(iod, dgid);
-
-	for (struct iodisk *disk = LIST_FIRST(&iod->disks.list);
-	     disk != NULL && group != NULL && !group->shared; disk = LIST_NEXT(disk, link)) {
-		struct lease *lease = lease_find(iod->disk_leases, disk->diskid);
-
-		if (lease != NULL && lease->is_wanted && strcmp(lease->dgid, dgid) == 0) {
-			disk->gate = disk_leases_gate(iod, disk->diskid);
-		}
-	}
-}
-
 void disk_leases_request(struct iod *iod, uint64_t client_id, const Vx__Ipc *msg)
 {
 	const Vx__IodLease *request = msg->iod_lease;
@@ -529,7 +514,6 @@ void disk_leases_request(struct iod *iod, uint64_t client_id, const Vx__Ipc *msg
 		lease->has_copy |= disk->has_copy;
 	}
 	leases_publish_quorum(all, request->dgid);
-	leases_gate_open_disks(iod, request->dgid);
 	leases_run_soon(all);
 	if (request->needed == 0) {
 		control_answer(iod->control, client_id, msg->cookie, 0, NULL);

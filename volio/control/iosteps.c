@@ -18,6 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/conf/conf_level.h"
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/mutant.h"
@@ -580,6 +581,21 @@ void steps_poke(struct cluster *cluster)
 	}
 }
 
+/* Returns why this node must do no I/O in the view, or NULL. */
+static const char *view_obstacle(const struct cluster *cluster)
+{
+	if (cluster->view == NULL) {
+		return NULL;
+	}
+	if (cluster->view->protocol < VX_PROTOCOL_MIN) { /* R21: vxclustd is of an older release. */
+		return VX_PROTOCOL_TOO_OLD;
+	}
+	if (cluster->view->protocol == 27 && cluster->iod->level_is_unconfirmed) { /* V69 */
+		return "the cluster runs protocol 27, and so may have level 1: " CONF_LEVEL_DANGER;
+	}
+	return NULL;
+}
+
 void steps_run(struct cluster *cluster, const Vx__StepRun *run)
 {
 	bool is_leave =
@@ -595,7 +611,11 @@ void steps_run(struct cluster *cluster, const Vx__StepRun *run)
 	}
 	loop_timer_set(cluster->iod->loop, &cluster->progress, VX_PROGRESS_MS, progress_on_timer,
 		       cluster);
-	if (run->step == VX__STEP__STEP_STOP) {
+	if ((run->step == VX__STEP__STEP_RECOVER || run->step == VX__STEP__STEP_RESUME) &&
+	    view_obstacle(cluster) != NULL) {
+		log_err("%s", view_obstacle(cluster));
+		step_done(cluster, -VX_E_VERSION, view_obstacle(cluster));
+	} else if (run->step == VX__STEP__STEP_STOP) {
 		stop_begin(cluster, run->io_scope);
 	} else if (run->step == VX__STEP__STEP_ROLE) {
 		network_begin_view(cluster->iod->network);

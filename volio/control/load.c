@@ -468,7 +468,6 @@ static void load_apply(struct gather *gather)
 			entry->volume->conf->was_clean = entry->conf->was_clean;
 			entry->volume->conf->pace = entry->conf->pace;
 			entry->volume->conf->exclusive = entry->conf->exclusive;
-			entry->volume->conf->has_block_device = entry->conf->has_block_device;
 			entry->volume->conf->awaits_image = entry->conf->awaits_image;
 			entry->volume->conf->is_of_backup = entry->conf->is_of_backup;
 			entry->volume->conf->is_snapshot = entry->conf->is_snapshot;

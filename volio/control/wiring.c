@@ -75,8 +75,7 @@ static void wiring_on_drained(void *ctx)
 	cluster_poke(((struct iod *)ctx)->cluster);
 }
 
-/* The vxclustd of release 0.4.0 lists no links, and would not understand the event. */
-static void wiring_on_links(void *ctx, const Vx__DataLinks *links, bool tells_vxclustd)
+static void wiring_on_links(void *ctx, const Vx__DataLinks *links)
 {
 	struct iod *iod = ctx;
 	Vx__Ipc event = VX__IPC__INIT;
@@ -87,9 +86,7 @@ static void wiring_on_links(void *ctx, const Vx__DataLinks *links, bool tells_vx
 	event.body_case = VX__IPC__BODY_DATA_LINKS;
 	event.data_links = (Vx__DataLinks *)links;
 	control_event(iod->control, &event);
-	if (tells_vxclustd) {
-		cluster_notify(iod->cluster, &event);
-	}
+	cluster_notify(iod->cluster, &event);
 }
 
 static const struct cluster_ops cluster_ops = {

@@ -81,7 +81,7 @@ int vio_log_create(const struct volconf *conf, const struct vio_log_start *start
 {
 	struct vio_log *log = calloc(1, sizeof(*log));
 	uint32_t blocks = drl_map_blocks(conf->regions);
-	uint32_t shift = start->allows_fine_marks && volconf_has_fine_map(conf) ?
+	uint32_t shift = volconf_has_fine_map(conf) ?
 				 drl_fine_shift(conf->region_bytes, start->limit_bytes) : 0;
 
 	if (log == NULL || drl_init(&log->drl, conf->regions, shift, VX_DRL_AGE_TICKS) != 0) {

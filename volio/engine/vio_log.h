@@ -20,7 +20,6 @@ struct vio_log_start {
 	const struct changes *changes; /* what else it has had (V39); may be NULL */
 	uint64_t sequence;	       /* the highest found in it */
 	uint64_t limit_bytes;	       /* V51: about so many are marked at most; 0: any number */
-	bool allows_fine_marks;	       /* V179: every node that may read the log knows them. */
 };
 
 /* Main thread. 0 or -ENOMEM. */

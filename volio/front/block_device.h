@@ -56,7 +56,7 @@ struct block_device {
 	struct block_geometry geometry; /* that it shows */
 	struct block_geometry next_geometry;
 	struct block_nodes nodes; /* its device is the number, also after a detach; 0: none */
-	int watch[BLOCK_NODES];
+	int watch;
 	int kernel_watch;	     /* of the node in /dev */
 	struct loop_timer timer;     /* another try */
 	char trouble[VX_REASON_MAX]; /* the last error that was logged; "": none */

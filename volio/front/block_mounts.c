@@ -38,7 +38,7 @@ static uint64_t sysfs_number(const char *dir, const char *name)
 	return sysfs_read(dir, name, text, sizeof(text)) ? strtoull(text, NULL, 10) : 0;
 }
 
-/* At level 1 a volume is a file, for which mount(8) sets up a loop device. */
+/* mount(8) sets up a loop device for the file of a volume. */
 static void file_system_locate(struct file_system *fs)
 {
 	const size_t root = strlen(path_device_dir());

@@ -55,30 +55,22 @@ static int node_make(const char *path, dev_t device, const struct device_permiss
 int block_nodes_update(const struct block_nodes *nodes, char *out_reason)
 {
 	static const struct device_permissions private = { .mode = 0600 };
-	int rc = 0;
 
-	if (nodes->wanted[0] || nodes->wanted[1]) {
-		if (volume_facts_node_device(nodes->anchor) != nodes->device) {
-			(void)unlink(nodes->anchor);
-		}
-		rc = node_make(nodes->anchor, nodes->device, &private, false, out_reason);
+	if (!nodes->wanted) {
+		node_remove(nodes->path, nodes->device);
+		return 0;
 	}
-	for (size_t i = 0; i < BLOCK_NODES; i++) {
-		if (!nodes->wanted[i]) {
-			node_remove(nodes->path[i], nodes->device);
-		} else if (rc == 0) {
-			rc = node_make(nodes->path[i], nodes->device, &nodes->permissions,
-				       nodes->set_permissions, out_reason);
-		}
+	if (volume_facts_node_device(nodes->anchor) != nodes->device) {
+		(void)unlink(nodes->anchor);
 	}
-	return rc;
+	return node_make(nodes->anchor, nodes->device, &private, false, out_reason)
+		       ?: node_make(nodes->path, nodes->device, &nodes->permissions,
+				    nodes->set_permissions, out_reason);
 }
 
 void block_nodes_remove(const struct block_nodes *nodes)
 {
-	for (size_t i = 0; i < BLOCK_NODES; i++) {
-		node_remove(nodes->path[i], nodes->device);
-	}
+	node_remove(nodes->path, nodes->device);
 	node_remove(nodes->anchor, volume_facts_node_device(nodes->anchor));
 }
 
@@ -99,12 +91,13 @@ static void anchors_each(void (*fn)(const char *anchor, const char *name))
 	}
 }
 
+/* A killed vxiod of release 0.5.0 leaves nodes in a directory blk, where the link belongs. */
 static void nodes_cleanup(const char *anchor, const char *name)
 {
-	static const char *const directories[BLOCK_NODES] = { "dsk", "blk" };
+	static const char *const directories[] = { "dsk", "blk" };
 	char path[PATH_MAX];
 
-	for (size_t i = 0; i < BLOCK_NODES; i++) {
+	for (size_t i = 0; i < VX_COUNT_OF(directories); i++) {
 		snprintf(path, sizeof(path), "%s/%s%s", path_device_dir(), directories[i], name);
 		node_remove(path, volume_facts_node_device(anchor));
 	}

@@ -14,19 +14,19 @@
 
 #include "volio/volume/permissions.h"
 
-#define BLOCK_NODES 2 /* in dsk/ and in blk/ */
 #define BLOCK_PATH_MAX 512
 
 struct block_nodes {
 	char anchor[BLOCK_PATH_MAX];
-	char path[BLOCK_NODES][BLOCK_PATH_MAX]; /* "": none */
-	bool wanted[BLOCK_NODES];
+	char path[BLOCK_PATH_MAX];
+	bool wanted;
 	dev_t device;
 	struct device_permissions permissions;
 	bool set_permissions; /* also on nodes that exist, where a chown by hand stays otherwise */
 };
 
-/* Makes the wanted nodes and removes the others. Returns 0, or an error and its reason. */
+/* Makes the nodes, or removes the public one if it is not wanted. Returns 0, or an error and its
+ * reason. */
 int block_nodes_update(const struct block_nodes *nodes, char *out_reason);
 /* Removes all nodes, the anchor too. */
 void block_nodes_remove(const struct block_nodes *nodes);

@@ -35,17 +35,13 @@
 
 static void block_where(void *front, const struct volume *volume, char *out, size_t size)
 {
-	const struct iod *iod = volume->group->iod;
-
 	(void)front;
-	if (!device_path(iod, DEVICE_PATH_BLOCK_ALWAYS, volume->conf->group, volume->conf->name, out, size)) {
-		device_path(iod, DEVICE_PATH_BLOCK_ON, volume->conf->group, volume->conf->name, out, size);
-	}
+	device_path(DEVICE_PATH_BLOCK, volume->conf->group, volume->conf->name, out, size);
 }
 
 static bool block_wanted(const struct volume *volume)
 {
-	return (volume->conf->has_block_device || volume->group->iod->dsk_is_block) && !volume->conf->awaits_image;
+	return !volume->conf->awaits_image;
 }
 
 dev_t front_block_device(const struct volume *volume, char *out_anchor)
@@ -92,7 +88,7 @@ static void block_on_retry(void *ctx)
 
 static void block_tell(struct block_device *device)
 {
-	const char *path = device->nodes.path[device->nodes.path[0][0] == '\0'];
+	const char *path = device->nodes.path;
 
 	if (device->step.error == 0 && device->trouble[0] != '\0') {
 		log_notice("%s: the block device works again", path);
@@ -110,7 +106,7 @@ static bool block_take_discards(struct block_device *device)
 
 	if (device->step.error != 0 && !device->awaits_unmount) {
 		log_warning("%s: the kernel has turned the discards of this loop device off under a snapshot, and they stay off until %s",
-			    device->nodes.path[device->nodes.path[0][0] == '\0'],
+			    device->nodes.path,
 			    is_mounted ? "it is unmounted" : "the volume is started again");
 	}
 	device->step.error = 0;
@@ -133,15 +129,13 @@ static bool block_take(struct block_device *device, enum block_work work)
 	}
 	if (work == BLOCK_NODES_UPDATE) {
 		device->nodes_failed = step->error != 0;
-		for (size_t i = 0; i < BLOCK_NODES; i++) {
-			device->watch[i] = device->nodes.wanted[i] && step->error == 0 ?
-						   block_watcher_add(&device->front->watcher, device->nodes.path[i]) : -1;
-		}
-		if (device->volume != NULL && (device->watch[0] >= 0 || device->watch[1] >= 0)) {
+		device->watch = device->nodes.wanted && step->error == 0 ?
+					block_watcher_add(&device->front->watcher, device->nodes.path) : -1;
+		if (device->volume != NULL && device->watch >= 0) {
 			device->kernel_watch = block_watcher_add_kernel_node(&device->front->watcher, device->nodes.device);
 			block_lease_watched(device->volume);
 		}
-		if (device->nodes.wanted[0] || device->nodes.wanted[1]) {
+		if (device->nodes.wanted) {
 			block_uevent_change(device->nodes.device); /* V103: systemd learns of the nodes */
 		}
 	}
@@ -313,16 +307,13 @@ static void block_destroyed(void *device)
 static bool block_update_nodes(struct block_device *device, bool shown)
 {
 	struct block_nodes *nodes = &device->nodes;
-	bool always = shown && nodes->path[0][0] != '\0';
-	bool on = shown && device->volume->conf->has_block_device;
 
 	nodes->set_permissions = shown && (device->nodes_failed ||
 		!device_permissions_are_same(&nodes->permissions, &device->volume->permissions.current));
-	if (!nodes->set_permissions && nodes->wanted[0] == always && nodes->wanted[1] == on) {
+	if (!nodes->set_permissions && nodes->wanted == shown) {
 		return false;
 	}
-	nodes->wanted[0] = always;
-	nodes->wanted[1] = on;
+	nodes->wanted = shown;
 	if (shown) {
 		nodes->permissions = device->volume->permissions.current;
 	}
@@ -401,9 +392,8 @@ static int block_add(void *state, struct volume *volume, void **out_device)
 	device->front = front;
 	device->volume = volume;
 	device->is_snapshot = volume->conf->is_snapshot;
-	device_path(front->iod, DEVICE_PATH_ANCHOR, group, name, device->nodes.anchor, BLOCK_PATH_MAX);
-	device_path(front->iod, DEVICE_PATH_BLOCK_ALWAYS, group, name, device->nodes.path[0], BLOCK_PATH_MAX);
-	device_path(front->iod, DEVICE_PATH_BLOCK_ON, group, name, device->nodes.path[1], BLOCK_PATH_MAX);
+	device_path(DEVICE_PATH_ANCHOR, group, name, device->nodes.anchor, BLOCK_PATH_MAX);
+	device_path(DEVICE_PATH_BLOCK, group, name, device->nodes.path, BLOCK_PATH_MAX);
 	if (front->driver == NULL) {
 		memcpy(device->trouble, front->trouble, sizeof(device->trouble));
 	} else if ((device->state = front->driver->create(volume, device->nodes.anchor)) == NULL) {
@@ -506,20 +496,16 @@ static void block_checked(struct worker_job *job)
 }
 
 /* A node of this front end stays, or goes before the next one comes. */
-static void block_check_add(const struct block_front *front, struct block_check *check, enum device_path which,
+static void block_check_add(const struct block_front *front, struct block_check *check,
 			    const char *group, const char *volume)
 {
 	char *path = check->path[check->count];
 	const struct block_device *device;
 
-	if (!device_path(front->iod, which, group, volume, path, BLOCK_PATH_MAX)) {
-		return;
-	}
+	device_path(DEVICE_PATH_BLOCK, group, volume, path, BLOCK_PATH_MAX);
 	LIST_FOREACH(device, &front->devices, link)
 	{
-		size_t index = which == DEVICE_PATH_BLOCK_ON;
-
-		if (device->nodes.wanted[index] && !device->nodes_failed && strcmp(device->nodes.path[index], path) == 0) {
+		if (device->nodes.wanted && !device->nodes_failed && strcmp(device->nodes.path, path) == 0) {
 			return;
 		}
 	}
@@ -529,16 +515,13 @@ static void block_check_add(const struct block_front *front, struct block_check 
 static void block_check(void *state, const Vx__IodDevices *devices, struct gather *gather)
 {
 	const struct block_front *front = state;
-	struct block_check *check = calloc(1, sizeof(*check) + (devices->n_volume + devices->n_block) * BLOCK_PATH_MAX);
+	struct block_check *check = calloc(1, sizeof(*check) + devices->n_volume * BLOCK_PATH_MAX);
 
 	if (check == NULL) {
 		log_bug("out of memory");
 	}
 	for (size_t i = 0; i < devices->n_volume; i++) {
-		block_check_add(front, check, DEVICE_PATH_BLOCK_ALWAYS, devices->group, devices->volume[i]);
-	}
-	for (size_t i = 0; i < devices->n_block; i++) {
-		block_check_add(front, check, DEVICE_PATH_BLOCK_ON, devices->group, devices->block[i]);
+		block_check_add(front, check, devices->group, devices->volume[i]);
 	}
 	if (check->count == 0) {
 		free(check);
@@ -575,7 +558,7 @@ static void block_on_event(void *ctx, int watch, enum block_event event)
 
 	LIST_FOREACH(device, &front->devices, link)
 	{
-		bool own_node = device->watch[0] == watch || device->watch[1] == watch;
+		bool own_node = device->watch == watch;
 
 		if (own_node && device->attached && event == BLOCK_WRITTEN) {
 			block_uevent_change(device->nodes.device);
@@ -663,6 +646,10 @@ static int block_start(struct iod *iod, void **out_front)
 	}
 	if (front->driver == &block_driver_loop) {
 		iod->opens.is_block = block_is_opening;
+	}
+	rc = device_paths_link_blk();
+	if (rc != 0) {
+		log_warning("%s/blk cannot be made a link to dsk: %s", path_device_dir(), vx_strerror(rc));
 	}
 	LIST_INIT(&front->devices);
 	block_watcher_start(&front->watcher, iod->loop, block_on_event, front);

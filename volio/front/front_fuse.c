@@ -37,7 +37,7 @@
 static void fuse_where(void *front, const struct volume *volume, char *out, size_t size)
 {
 	(void)front;
-	device_path(volume->group->iod, DEVICE_PATH_FILE, volume->conf->group, volume->conf->name, out, size);
+	device_path(DEVICE_PATH_FILE, volume->conf->group, volume->conf->name, out, size);
 }
 
 static int fuse_start(struct iod *iod, void **out_front)
@@ -116,10 +116,6 @@ static void fuse_mount_run(struct worker_job *job)
 			device->queues = device->front->iod->ring_kind == RING_IO_URING
 						 ? fuse_queues_open(device->fd, device->path)
 						 : NULL;
-			if (device->link_path[0] == '\0' ||
-			    place_link(path_device_dir(), device->link_path, device->link_reason) == 0) {
-				device->link_reason[0] = '\0';
-			}
 		} else {
 			place_remove(device->path);
 		}
@@ -136,9 +132,6 @@ static void fuse_unmount_run(struct worker_job *job)
 	device->error = there && umount2(device->path, MNT_DETACH) != 0 ? -errno : 0;
 	if (device->mounted) {
 		place_remove(device->path);
-	}
-	if (device->link_path[0] != '\0') {
-		place_unlink(path_device_dir(), device->link_path);
 	}
 	if (device->spare >= 0) {
 		close(device->spare);
@@ -202,7 +195,7 @@ static void fuse_check(void *state, const Vx__IodDevices *devices, struct gather
 	for (size_t i = 0; i < devices->n_volume; i++) {
 		char *path = check->path[check->count];
 
-		device_path(front->iod, DEVICE_PATH_FILE, devices->group, devices->volume[i], path,
+		device_path(DEVICE_PATH_FILE, devices->group, devices->volume[i], path,
 			    sizeof(check->path[0]));
 		check->count += !fuse_is_own(front, path);
 	}
@@ -359,9 +352,6 @@ static void fuse_mounted(struct worker_job *job)
 		fuse_block(device);
 		return;
 	}
-	if (device->link_reason[0] != '\0') {
-		log_warning("%s has no name in rdsk: %s", device->path, device->link_reason);
-	}
 	device->permissions = device->volume->permissions.current;
 	fuse_server_set_permissions(device->server, &device->permissions);
 	device->call.lane = device->volume->vio->lane;
@@ -398,8 +388,6 @@ static int fuse_add(void *state, struct volume *volume, void **out_device)
 	snprintf(device->name, sizeof(device->name), "%s/%s", volume->conf->group,
 		 volume->conf->name);
 	fuse_where(front, volume, device->path, sizeof(device->path));
-	device_path(front->iod, DEVICE_PATH_FILE_LINK, volume->conf->group, volume->conf->name,
-		    device->link_path, sizeof(device->link_path));
 	LIST_INSERT_HEAD(&front->devices, device, link);
 	fuse_tell_udev(device);
 	fuse_begin(device);

@@ -49,8 +49,6 @@ struct fuse_device {
 	struct worker_job waiting_job;
 	char name[2 * VX_NAME_MAX + 2]; /* GROUP/VOLUME */
 	char path[PATH_MAX];
-	char link_path[FUSE_PATH_MAX];	       /* "": it has no link (V69) */
-	char link_reason[VX_REASON_MAX];       /* why that could not be made; "": it could */
 	struct device_permissions permissions; /* that the server was given last */
 	char reason[VX_REASON_MAX];	       /* of error */
 	char trouble[VX_REASON_MAX];	       /* the last error that was logged; "": none */

@@ -65,7 +65,7 @@ static bool handover_is_allowed(const struct instant *instant)
 			return false;
 		}
 	}
-	return group != NULL && cluster_has_protocol(group, VX_PROTOCOL_HANDOVER) &&
+	return group != NULL && (!group->shared || cluster_has_view(instant->iod->cluster)) &&
 	       instant->failure == FAILURE_NONE && session->tries == 0 &&
 	       (session->passed == 0 || clock_ms() - session->began_ms >= VX_COW_STAY_MS);
 }

@@ -63,8 +63,6 @@ void network_note_change(struct network *network);
 
 /* Returns the peer's link with that address, or NULL. */
 const Vx__PeerLink *peer_link_at(const Vx__Peer *peer, const char *address);
-/* Returns false for a node of release 0.4.0, and until the node has announced itself. */
-bool peer_has_links(const Vx__Peer *peer);
 /* Returns this node's address on the link on which the peer has that one, or "". */
 const char *terms_own_address(const struct network *network, const Vx__Peer *peer,
 			      const char *address);

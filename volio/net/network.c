@@ -112,10 +112,7 @@ static void network_on_change(void *ctx)
 	Vx__DataLinks *links = links_describe(network);
 
 	if (network->reported == NULL || !proto_equal(network->reported, links)) {
-		network->env.links_changed(
-			network->env.ctx, links,
-			network->peers != NULL &&
-				peer_has_links(network_peer(network, network->peers->self)));
+		network->env.links_changed(network->env.ctx, links);
 	}
 	proto_free(network->reported);
 	network->reported = links;
@@ -130,16 +127,6 @@ void network_note_change(struct network *network)
 }
 
 /* ---- the cluster ---- */
-
-/* The vxclustd of release 0.4.0 lists no links. */
-static void peer_add_announced_link(Vx__Peer *peer)
-{
-	if (peer->n_link == 0 && peer->exports != NULL && peer->exports->address[0] != '\0') {
-		PROTO_ADD(peer->link, peer->n_link, PROTO_NEW(vx__peer_link, Vx__PeerLink));
-		proto_string_set(&peer->link[0]->address, peer->exports->address);
-		peer->link[0]->carries_data = peer->link[0]->is_connected = true;
-	}
-}
 
 static void network_set_key(struct network *network, ProtobufCBinaryData given)
 {
@@ -168,9 +155,6 @@ void network_set_peers(struct network *network, const Vx__Peers *peers)
 {
 	proto_free(network->peers);
 	network->peers = peers != NULL && peers->n_peer > 0 ? proto_clone(peers) : NULL;
-	for (size_t i = 0; network->peers != NULL && i < network->peers->n_peer; i++) {
-		peer_add_announced_link(network->peers->peer[i]);
-	}
 	network_set_key(network,
 			network->peers != NULL ? network->peers->key : (ProtobufCBinaryData){ 0 });
 	network_update(network);

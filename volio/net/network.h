@@ -33,7 +33,7 @@ struct network_env {
 	/* network_is_drained() may have become true. */
 	void (*drained)(void *ctx);
 	/* The state of the data links has changed. */
-	void (*links_changed)(void *ctx, const Vx__DataLinks *links, bool tells_vxclustd);
+	void (*links_changed)(void *ctx, const Vx__DataLinks *links);
 };
 
 struct network *network_create(const struct network_env *env);

@@ -216,8 +216,7 @@ static bool remote_is_cut_off(const struct remote_disk *remote, const Vx__Peer *
 	bool is_member = false, is_up = true, is_dialling = false;
 	int error = 0;
 
-	if (export == NULL || export->is_shared || view == NULL ||
-	    view->protocol < VX_PROTOCOL_DATA_LINKS) {
+	if (export == NULL || export->is_shared || view == NULL) {
 		return false;
 	}
 	for (size_t i = 0; i < view->n_member; i++) {

@@ -454,12 +454,10 @@ static struct client *client_create(struct network *network, int fd, bool is_loc
 	return client;
 }
 
-/* A node of release 0.4.0 does not choose its source address, so it may come from any. */
 void server_on_connection(struct network *network, int fd, bool is_local)
 {
 	char address[SOCKET_ADDRESS_SIZE];
 	const Vx__Peer *peer = NULL;
-	bool takes_any = false;
 
 	if (is_local) {
 		struct client *client = client_create(network, fd, true);
@@ -473,9 +471,8 @@ void server_on_connection(struct network *network, int fd, bool is_local)
 		const Vx__Peer *each = network->peers->peer[i];
 
 		peer = peer_link_at(each, address) != NULL ? each : peer;
-		takes_any |= !peer_has_links(each);
 	}
-	if (peer != NULL || takes_any) {
+	if (peer != NULL) {
 		client_greet(client_create(network, fd, false), peer, address);
 		return;
 	}

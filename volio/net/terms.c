@@ -31,33 +31,14 @@ const char *terms_own_address(const struct network *network, const Vx__Peer *pee
 	return "";
 }
 
-bool peer_has_links(const Vx__Peer *peer)
-{
-	return peer != NULL && peer->exports != NULL && peer->exports->has_links;
-}
-
-/* V199: a node without a view knows no protocol. It spares only a peer that has announced itself as
- * one of release 0.4.0. */
-static bool encryption_is_wanted(const struct network *network, const Vx__Peer *peer)
-{
-	const Vx__View *view = network->env.view(network->env.ctx);
-
-	if (network->peers->encryption != VX__ENCRYPTION__ENCRYPTION_AUTO) {
-		return network->peers->encryption == VX__ENCRYPTION__ENCRYPTION_ON;
-	}
-	if (view != NULL) {
-		return view->protocol >= VX_PROTOCOL_DATA_LINKS;
-	}
-	return peer == NULL || peer->exports == NULL || peer_has_links(peer);
-}
-
 struct connection_terms terms_now(const struct network *network, const Vx__Peer *peer,
 				  const char *address)
 {
 	const Vx__PeerLink *link = peer_link_at(peer, address);
 	struct connection_terms terms = { .key_serial = network->key_serial,
 					  .has_token = link != NULL && link->has_token,
-					  .is_encrypted = encryption_is_wanted(network, peer) };
+					  .is_encrypted = network->peers->encryption !=
+							  VX__ENCRYPTION__ENCRYPTION_OFF };
 
 	snprintf(terms.address, sizeof(terms.address), "%s", address);
 	return terms;

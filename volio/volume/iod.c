@@ -79,13 +79,6 @@ uint32_t cluster_slot(const struct iod_group *group)
 	return group->shared ? cluster_nid(group->iod->cluster) : 0;
 }
 
-bool cluster_has_protocol(const struct iod_group *group, uint32_t protocol)
-{
-	const Vx__View *view = cluster_view(group->iod->cluster);
-
-	return view != NULL ? view->protocol >= protocol : !group->shared;
-}
-
 uint32_t cluster_members(const struct iod_group *group, uint32_t out_member[VX_NODES_MAX])
 {
 	const Vx__View *view = cluster_view(group->iod->cluster);

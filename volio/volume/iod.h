@@ -91,7 +91,6 @@ struct iod {
 	struct loop_timer health_check_timer, health_round_timer; /* V97 */
 	uint64_t health_checked_ms;
 	uint32_t stall_ms;	  /* V61 */
-	bool dsk_is_block;	  /* compat = 2: dsk/ has the block devices, and rdsk/ the files (V69) */
 	uint32_t resync_slow_ms;
 	struct disk_limits limits; /* V54, V172 */
 	uint32_t disk_probes;	   /* that are under way (V170) */
@@ -103,6 +102,7 @@ struct iod {
 	bool marks_left; /* shared volumes went, and not all of their regions were clean (V16) */
 	bool differs_left; /* ... or one without a log had something to recover (V49) */
 	bool stopping; /* on the way out */
+	bool level_is_unconfirmed; /* V69: the node stays out of a cluster of protocol 27 */
 };
 
 struct iod_group *iod_group(const struct iod *iod, const char *dgid);
@@ -114,8 +114,6 @@ struct volume *iod_volume_by_name(const struct iod *iod, const char *group, cons
 bool iod_gate_is_open(const struct iod_group *group);
 /* Slot of this node's active map: its nid, 0 for a private group. */
 uint32_t cluster_slot(const struct iod_group *group);
-/* R21: returns true if every node that may use the group knows that version of the protocol. */
-bool cluster_has_protocol(const struct iod_group *group, uint32_t protocol);
 /* Node ids of the view's members; 0 of them for a private group. */
 uint32_t cluster_members(const struct iod_group *group, uint32_t out_member[VX_NODES_MAX]);
 /* A job with I/O, of a shared group or not: counted so that STOP can wait for it (V17). Paired. */

@@ -173,7 +173,6 @@ static void maps_done(struct worker_job *job)
 			.changes = &read->changes,
 			.sequence = read->active_sequence,
 			.limit_bytes = volume->group->iod->dirty_max_bytes,
-			.allows_fine_marks = cluster_has_protocol(volume->group, VX_PROTOCOL_FINE_MARKS),
 		};
 
 		strange = bits_count(read->active, conf->regions);

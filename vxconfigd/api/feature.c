@@ -7,12 +7,10 @@
 
 static const struct {
 	uint32_t protocol;
-	unsigned int message;
 	const char *what;
-} features[] = {
-#define FEATURE_ROW(name, protocol, message, what) \
-	[FEATURE_##name] = { protocol, MSG_##message, what },
-	FEATURES(FEATURE_ROW)
+} features[] = { [FEATURE_NONE] = { VX_PROTOCOL_MIN, NULL },
+#define FEATURE_ROW(name, protocol, what) [FEATURE_##name] = { protocol, what },
+		 FEATURES(FEATURE_ROW)
 #undef FEATURE_ROW
 };
 
@@ -29,28 +27,9 @@ bool protocol_has(uint32_t protocol, enum feature feature)
 int feature_check(enum feature feature, uint32_t protocol, const char *tool, const char *subject,
 		  Vx__Reply *reply)
 {
-	const char *what = features[feature].what ?: tool;
-	enum vx_message_id message = features[feature].message;
-	uint32_t needed = feature_protocol(feature);
-	char text[VX_REASON_MAX];
-
 	if (protocol_has(protocol, feature)) {
 		return 0;
 	}
-	switch (features[feature].message) {
-	case MSG_USAGE:
-		snprintf(text, sizeof(text),
-			 "%s before cluster protocol %u (vxdctl upgrade, once every node has the "
-			 "newer program)",
-			 what, needed);
-		return message_add(reply, tool, MSG_USAGE, text);
-	case MSG_PRIVATE_PROTOCOL:
-		return message_add(reply, tool, MSG_PRIVATE_PROTOCOL, subject, what, needed,
-				   protocol);
-	case MSG_BUILD_PROTOCOL:
-	case MSG_SPACE_PROTOCOL:
-		return (message_add)(reply, tool, message, subject, protocol, what, needed);
-	default:
-		return (message_add)(reply, tool, message, subject, protocol, needed);
-	}
+	return message_add(reply, tool, MSG_SPACE_PROTOCOL, subject, protocol,
+			   features[feature].what ?: tool, feature_protocol(feature));
 }

@@ -66,8 +66,6 @@
 	  "Device %s: disk group %s still uses it as disk %s and may write to it, although the label no longer shows " \
 	  "that: restore the label (vxdisk -g %s flush DISK), or remove the disk from the group first (vxdg -g " \
 	  "%s -k rmdisk %s)") \
-	X(DISK_PROTOCOL, 1270, INVAL, "%s: the cluster runs protocol %u, this needs %u (vxdctl upgrade, once every node " \
-	  "has the newer program)") \
 	X(DISK_LAST_COPY, 1271, LAST, "Disk %s: holds the last accessible, up-to-date plex of volume %s (%s); mirror or " \
 	  "move the volume first (-f stops the volume and gives up its data)") \
 	X(DISK_LOOSE_PLEX, 1272, LAST, "Disk %s: holds the only copy of the data of the dissociated plex %s " \
@@ -127,16 +125,12 @@
 	X(NO_FENCING, 1047, NOFENCE, "Disk group %s: not imported: fencing was not enabled in Pacemaker when node %s joined") \
 	X(ACTIVATION_CONFLICT, 1050, BUSY, "Disk group %s: activation %s conflicts with %s on node %s") \
 	X(IO_FAILED, 1060, DISKIO, "%s (on node %s)") \
-	X(TASK_UNKNOWN, 1061, NOTFOUND, "%s: neither a task id nor the name of a volume (vxtask list)") \
 	X(PLEX_STAYS, 1062, INVAL, \
 	  "Plex %s: stays detached (%s): %s; volume %s continues on its other plexes (vxplex -g %s -o rm dis %s " \
 	  "removes the plex)") \
 	X(REATTACH_NO_DISK, 1230, NOTFOUND, \
 	  "%s: neither a disk of disk group %s nor the device of one on node %s (vxdisk list shows both names)") \
 	X(REATTACH_STAYS, 1231, INVAL, "Plex %s: cannot be reattached: %s") \
-	X(REATTACH_PROTOCOL, 1232, INVAL, \
-	  "Disk group %s: the cluster runs protocol %u, and vxreattach needs %u (vxdctl upgrade, once every node has " \
-	  "the newer program; until then use vxrecover)") \
 	X(VOLUME_NO_SOURCE, 1075, INVAL, \
 	  "Volume %s: no plex was attached: node %s cannot access any up-to-date plex (disk %s); try again when that " \
 	  "disk is back. Keep the detached plexes: if the disk is permanently lost, they hold the only remaining " \
@@ -151,17 +145,12 @@
 	X(REMOVE_WHAT, 1065, USAGE, \
 	  "remove: \"%s\" is not volume, mirror or log; usage: vxassist -g %s remove volume|mirror|log VOLUME") \
 	X(POLICY_UNKNOWN, 1066, SYNTAX, "%s: not a read policy: round VOLUME, select VOLUME, siteread VOLUME, or prefer VOLUME PLEX") \
-	X(PROTOCOL_LOW, 1080, INVAL, "Volume %s: the cluster runs protocol %u, this needs %u (vxdctl upgrade, once every node " \
-				     "has the newer program)") \
 	X(DESCRIPTION_INVALID, 1340, INVAL, "%s; nothing was made") \
 	X(SPACE_TAKEN, 1341, BUSY, \
 	  "Subdisk %s: its space on disk %s is used by subdisk %s (%s) now; nothing was made") \
 	X(SUBDISK_UNKNOWN, 1342, NOTFOUND, "Subdisk %s: not found in disk group %s") \
 	X(RECORD_ASSOCIATED, 1343, ASSOC, "%s: belongs to %s %s (%s)") \
 	X(RECORD_HAS_PARTS, 1344, ASSOC, "%s: has %s (vxedit -g %s -r rm %s removes them too)") \
-	X(BUILD_PROTOCOL, 1345, INVAL, \
-	  "Disk group %s: the cluster runs protocol %u, and %s needs %u (vxdctl upgrade, once every node has the " \
-	  "newer program)") \
 	X(BUILD_REFUSED, 1346, INVAL, "%s: %s") \
 	X(RESTORE_REFUSED, 1350, INVAL, "Disk group %s: not restored: %s") \
 	X(RESTORE_DISK, 1351, NODISK, "Disk group %s: not restored: disk %s: %s") \
@@ -203,7 +192,7 @@
 	X(SNAP_NOT_READY, 1401, BUSY, "Volume %s: snapshot mirror %s is still being synchronized (vxassist -g %s snapwait %s)") \
 	X(SNAP_DETACHED, 1402, INVAL, "Volume %s: snapshot mirror %s is detached (vxrecover -g %s %s attaches it)") \
 	X(SNAP_NOT_SNAPSHOT, 1403, INVAL, "Volume %s: is not a snapshot%s%s (vxsnap -g %s list)") \
-	/* Release 0.2.0 has used 1404. */ \
+	/* Releases have used 1061, 1080, 1208, 1232, 1270, 1345, 1404, 1501 and 1754. */ \
 	X(SNAP_LAYERED, 1405, INVAL, "Volume %s: layered volumes have only instant snapshots (vxsnap make with cachesize= or snapvol=), and subvolumes none") \
 	X(SNAP_SHORT, 1406, INVAL, \
 	  "Volume %s: is shorter than volume %s; grow the snapshot first (vxassist -g %s growto %s %llu)") \
@@ -230,8 +219,6 @@
 		"single disks by their copies use vxdisk updateudid") \
 	X(IMPORT_TWO_COPIES, 1207, INVAL, "Disk group %s: import failed: devices %s and %s are both copies of disk %s; leave " \
 		"one set of copies visible, or choose each with vxdisk updateudid") \
-	X(IMPORT_PROTOCOL, 1208, INVAL, "Disk group %s: import failed: the cluster runs protocol %u, -n and -o useclonedev " \
-		"need %u (vxdctl upgrade, once every node has the newer program)") \
 	X(SECTOR_SIZE, 1209, INVAL, \
 	  "Volume %s: has a fixed sector size of %u bytes, and disk %s cannot write less than %u; use a disk with " \
 	  "smaller sectors, or copy the data to a new volume on this one") \

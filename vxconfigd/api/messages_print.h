@@ -7,10 +7,7 @@
 /* X(name, number, exit code, format) */
 #define PRINT_MESSAGES(X) \
 	X(TASK_TAG_INVALID, 1500, SYNTAX, \
-	  "-t %s: a task tag has 1 to %d letters, digits, '_', '-' or '.', and does not begin with '-' or '.'") \
-	X(TASK_TAG_PROTOCOL, 1501, INVAL, \
-	  "-t %s: the cluster runs protocol %u, and a task tag needs %u (vxdctl upgrade, once every node has the " \
-	  "newer program)")
+	  "-t %s: a task tag has 1 to %d letters, digits, '_', '-' or '.', and does not begin with '-' or '.'")
 
 /* Only the utilities print these. X(name, number, severity, exit code, format) */
 #define PRINT_CMD_MESSAGES(X) \

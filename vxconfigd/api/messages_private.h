@@ -14,8 +14,6 @@
 	  "there, or add -f if all its nodes are off") \
 	X(IMPORT_NOT_FENCED, 1753, OWNER, \
 	  "Disk group %s: import failed: host %s has imported it after its last fencing, and may still use it") \
-	X(PRIVATE_PROTOCOL, 1754, INVAL, \
-	  "Disk group %s: %s needs cluster protocol %u, and the cluster runs %u (vxdctl upgrade)") \
 	X(HOST_ID_INVALID, 1755, SYNTAX, \
 	  "\"%s\": not a valid host id: give the other machine's host name, as vxdctl list shows it there") \
 	X(IMPORT_HOST_ALIVE, 1756, OWNER, \

@@ -60,13 +60,12 @@ bool request_creates(const Vx__Request *request)
 	return request_is(request, VERB_vxdg_init) || request_is(request, VERB_vxdg_import);
 }
 
-bool request_needs_disk_verbs(const Vx__Request *request)
+bool request_scans_first(const Vx__Request *request)
 {
 	const struct verb *verb = request_verb(request);
 
-	return verb != NULL &&
-	       (verb->needs == FEATURE_DISK_VERBS ||
-		(strcmp(request->tool, "vxdg") == 0 && request_flags(request).keep));
+	return verb != NULL && (verb->scans_first || (strcmp(request->tool, "vxdg") == 0 &&
+						      request_flags(request).keep));
 }
 
 struct flags request_flags(const Vx__Request *request)

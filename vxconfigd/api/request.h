@@ -45,8 +45,8 @@ const char *internal_verb_name(enum internal_verb verb);
 
 /* Does it make or import a group? */
 bool request_creates(const Vx__Request *request);
-/* Does it replace, resize or flush disks? That takes cluster protocol 24, and a fresh scan. */
-bool request_needs_disk_verbs(const Vx__Request *request);
+/* Does it replace, resize or flush disks? That takes a fresh scan. */
+bool request_scans_first(const Vx__Request *request);
 bool request_is_internal(const Vx__Request *request); /* of vxconfigd itself, not typed */
 
 /* The flag is followed by types, if vxstat -r is to reset only what it selects. */

@@ -74,6 +74,8 @@ struct verb {
 	bool any_verb;	  /* vxconfigd takes every other verb of the utility for this one. */
 	bool is_confined; /* Its planner reads and changes only the volumes that it names. */
 	enum feature needs;
+	bool scans_first; /* It replaces, resizes or flushes disks, so the master scans them first.
+			   */
 	unsigned int purpose;
 	unsigned int forced; /* the purposes that -f adds to PURPOSE_FORCED */
 	enum verb_awaits awaits;

@@ -4,7 +4,6 @@
 
 #include "base/model/records.h"
 #include "base/timeouts.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/shelf.h"
 
@@ -16,9 +15,7 @@ bool copy_repair_is_due(const struct group *group)
 	const struct copies *copies = shelf_find(configd->shelf, group->dgid);
 	size_t count = 0;
 
-	/* The repair is a transaction that changes no record, which protocol 23 does not have. */
-	if (group->state != GROUP_ENABLED || configd->cluster.view == NULL ||
-	    !protocol_has(configd->cluster.view->protocol, FEATURE_DISK_VERBS) || copies == NULL ||
+	if (group->state != GROUP_ENABLED || configd->cluster.view == NULL || copies == NULL ||
 	    !copies_lack_one(copies) || clock_ms() < group->copy_repair.not_before_ms) {
 		return false;
 	}

@@ -182,15 +182,14 @@ bool disk_access_is_lost(const struct group *group, const char *diskid)
 {
 	const struct reach_table *table = &disk_access_of(group->configd)->table;
 	const struct cview *cluster = &group->configd->cluster;
-	const bool all_report = cluster->view != NULL &&
-				protocol_has(cluster->view->protocol, FEATURE_DISK_REPORTS);
 	bool is_lost = false;
 
 	for (size_t i = 0; i < cluster->peer_count; i++) {
 		const struct reach_entry *entry =
 			reach_entry(reach_row(table, cluster->peer[i].nodeid), diskid);
 
-		if (entry != NULL ? entry->is_reached : all_report && cluster->peer[i].up) {
+		if (entry != NULL ? entry->is_reached
+				  : cluster->view != NULL && cluster->peer[i].up) {
 			return false;
 		}
 		is_lost |= entry != NULL;
@@ -211,7 +210,6 @@ Vx__PathState disk_access_of_peer(struct configd *configd, const struct peer *pe
 							   : VX__PATH_STATE__PATH_UP;
 	}
 	if (!peer->up || access->reported == NULL ||
-	    !protocol_has(configd->cluster.view->protocol, FEATURE_DISK_REPORTS) ||
 	    clock_ms() - access->first_reported_ms < VX_LOOKOUT_MS) {
 		return VX__PATH_STATE__PATH_UNKNOWN;
 	}

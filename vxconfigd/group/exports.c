@@ -10,7 +10,6 @@
 #include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/disk/disk_exports.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
@@ -148,8 +147,7 @@ void exports_open_group(const struct configd *configd, const Vx__Config *found, 
 	const struct handover_disks disks = { disk_stamp_of, disk_heartbeat_peers_of,
 					      configd->disks };
 
-	if (!configd->is_private && config->dg->fss &&
-	    protocol_has(configd->cluster.view->protocol, FEATURE_HANDOVER)) {
+	if (!configd->is_private && config->dg->fss) {
 		handover_open(found, (struct disk_stamp){ .epoch = epoch, .seq = seq }, &disks,
 			      config);
 	}

@@ -80,11 +80,10 @@ static Vx__IodClaimDisks *claims_list(struct configd *configd)
 	return claims;
 }
 
-/* A vxiod of an older release claims nothing, and says that it does not understand. */
 static void claims_on_reply(void *ctx, int error, const char *reason, const Vx__Ipc *reply)
 {
 	struct group_claims *claims = ctx;
-	bool failed = error != 0 && error != -VX_E_PROTO && error != -VX_E_NODAEMON;
+	bool failed = error != 0 && error != -VX_E_NODAEMON;
 
 	(void)reply;
 	if (failed && strcmp(claims->failure, reason) != 0) {

@@ -80,11 +80,10 @@ static struct group_lease *lease_get(struct configd *configd, const char *dgid)
 
 /* ---- messages to vxiod ---- */
 
-/* A vxiod of an older release knows no leases, and protects the group as that release did. */
 static void lease_on_reply(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
 {
 	(void)ctx, (void)answer;
-	if (error != 0 && error != -VX_E_PROTO && error != -VX_E_NODAEMON) {
+	if (error != 0 && error != -VX_E_NODAEMON) {
 		log_warning("vxiod does not keep the leases: %s", reason);
 	}
 }
@@ -342,7 +341,7 @@ static void lease_on_bid(void *ctx, int error, const char *reason, const Vx__Ipc
 	struct group_lease *lease = ctx;
 
 	(void)reason, (void)answer;
-	lease->bid_error = error != -VX_E_PROTO ? error : 0;
+	lease->bid_error = error;
 	lease->stage = STAGE_HELD;
 	if (lease->bid_error != 0) {
 		lease_give_up(lease);

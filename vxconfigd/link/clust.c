@@ -80,11 +80,26 @@ static void clust_on_port(struct clust *clust, const Vx__PortIn *in)
 	}
 }
 
+/* R21: a vxclustd of an older release has started this program. */
+static bool clust_has_old_view(const Vx__Ipc *msg)
+{
+	const Vx__View *view = NULL;
+
+	if (msg->body_case == VX__IPC__BODY_REGISTERED) {
+		view = msg->registered->view;
+	} else if (msg->body_case == VX__IPC__BODY_VIEW) {
+		view = msg->view;
+	}
+	return view != NULL && view->protocol < VX_PROTOCOL_MIN;
+}
+
 static void clust_on_message(void *ctx, const Vx__Ipc *msg)
 {
 	struct clust *clust = ctx;
 
-	if (msg->body_case == VX__IPC__BODY_REGISTERED) {
+	if (clust_has_old_view(msg)) {
+		clust_abort(clust, VX_PROTOCOL_TOO_OLD);
+	} else if (msg->body_case == VX__IPC__BODY_REGISTERED) {
 		clust->stall_ms = msg->registered->ring_timing != NULL ? msg->registered->ring_timing->stall_ms : 0;
 		clust->ops->registered(clust->ctx, msg->registered);
 	} else if (msg->body_case == VX__IPC__BODY_RING_TIMING) {

@@ -5,7 +5,6 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "vxconfigd/api/failing_reason.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/monitor/context.h"
@@ -16,8 +15,7 @@ static bool group_records_health(const struct group *group)
 {
 	const struct cview *cluster = &group->configd->cluster;
 
-	return !group->gone && group->config != NULL && cluster->view != NULL &&
-	       protocol_has(cluster->view->protocol, FEATURE_FAILING_DISKS);
+	return !group->gone && group->config != NULL && cluster->view != NULL;
 }
 
 void failing_report(struct configd *configd, const char *diskid, Vx__FailingReason reason,

@@ -17,7 +17,6 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/failing_reason.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/volume/reattach.h"
@@ -38,8 +37,7 @@ static bool node_leads(const struct configd *configd)
 {
 	const struct cview *cluster = &configd->cluster;
 
-	return cview_is_master(cluster) && !configd->leaving &&
-	       protocol_has(cluster->view->protocol, FEATURE_HEALING);
+	return cview_is_master(cluster) && !configd->leaving;
 }
 
 struct group *heal_group_mastered(const struct heal_group *heal)
@@ -87,7 +85,7 @@ int heal_plan(struct group *group, enum internal_verb verb, const Vx__Config *co
 	const struct heal *all = group->configd->monitor_context->heal;
 	struct heal_group *heal = all != NULL ? heal_find(all, group->dgid) : NULL;
 
-	if (heal == NULL || heal->pass == NULL || !protocol_has(env->protocol, FEATURE_HEALING)) {
+	if (heal == NULL || heal->pass == NULL) {
 		return -VX_E_STALE;
 	}
 	return heal_pass_plan(heal->pass, verb, config, env, out_plan);

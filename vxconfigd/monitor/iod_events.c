@@ -12,7 +12,6 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/group/side.h"
 #include "vxconfigd/monitor/context.h"
@@ -53,8 +52,7 @@ static void on_reached(void *ctx, const Vx__IodReached *event)
 	uint64_t operand[VX_PLEXES_MAX] = { event->len };
 	size_t count = 1;
 
-	if (vol == NULL || group->configd->cluster.view == NULL ||
-	    !protocol_has(group->configd->cluster.view->protocol, FEATURE_RESUME_POINTS)) {
+	if (vol == NULL || group->configd->cluster.view == NULL) {
 		return;
 	}
 	for (size_t i = 0; i < event->n_number && count < VX_COUNT_OF(operand); i++) {

@@ -16,7 +16,6 @@
 #include "base/proto.h"
 #include "base/text.h"
 #include "base/timeouts.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/side.h"
 #include "vxconfigd/metadata/placement/copies_place.h"
@@ -188,7 +187,6 @@ static bool sides_are_in_question(struct configd *configd)
 	const struct disk_access *access = disk_access_of(configd);
 
 	return configd->cluster.member &&
-	       protocol_has(configd->cluster.view->protocol, FEATURE_SIDES) &&
 	       (access->unreachable.count > 0 || reach_has_cut(&access->table));
 }
 

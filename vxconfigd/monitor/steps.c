@@ -54,8 +54,7 @@ static bool snapshot_is_unfinished(const struct group *group)
 /* V117 */
 static bool logs_lack_maps(const struct group *group)
 {
-	return protocol_has(request_protocol(group->configd), FEATURE_CHANGE_MAPS) &&
-	       maps_are_wanted(group->config);
+	return maps_are_wanted(group->config);
 }
 
 static const struct step steps[] = {

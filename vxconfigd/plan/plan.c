@@ -117,11 +117,7 @@ static int plan_check_words(struct plan_work *work, const struct verb *verb)
 	}
 	error = feature_check(verb->needs, work->env->protocol, request->tool,
 			      work->before != NULL ? work->before->dg->name : "", work->reply);
-	error = error ?: attributes_decode(verb, request, &work->attrs, work->reply);
-	if (error == 0 && work->attrs.regionsize.text != NULL) {
-		error = feature_check(FEATURE_CHANGE_MAPS, work->env->protocol, request->tool, work->before->dg->name, work->reply);
-	}
-	return error;
+	return error ?: attributes_decode(verb, request, &work->attrs, work->reply);
 }
 
 /* Does the message that proposes the plan fit into one packet? */
@@ -190,9 +186,7 @@ static int plan_check_change(struct plan_work *work)
 	int error = plan_guard(work, &work->env->setback, verb->purpose | (work->flags.force ? PURPOSE_FORCED | verb->forced : 0));
 
 	plan_end_mixtures(work->after);
-	if (protocol_has(work->env->protocol, FEATURE_RECLAIM)) {
-		freed_follow(work->before, work->after, work->env->now_s);
-	}
+	freed_follow(work->before, work->after, work->env->now_s);
 	return error;
 }
 
@@ -207,8 +201,7 @@ static int plan_finish(struct plan_work *work)
 	}
 
 	const Vx__Config *staged = work->after->staged;
-	const bool renames = work->env->protocol >= feature_protocol(FEATURE_MOVE_RENAMES);
-	const char *clash = staged != NULL ? staged_records_find_clash(staged, work->after, renames) : NULL;
+	const char *clash = staged != NULL ? staged_records_find_clash(staged, work->after) : NULL;
 
 	if (clash != NULL && plan->kind == VX__TXN_KIND__TXN_CHANGE) { /* T26 */
 		return plan_say(work, NAME_EXISTS, clash, plan_group_name(work));

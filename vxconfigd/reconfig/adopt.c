@@ -427,7 +427,7 @@ static Vx__Config *adopt_from_memory(const struct group *group, const Vx__Config
 		proto_free(config->dg->history);
 		config->dg->history = proto_clone(view->history);
 	}
-	maps_carry(config, view->epoch, group->configd->cluster.view->protocol, true);
+	maps_carry(config, view->epoch, true);
 	since_carry(config, view->epoch, false);
 	adopt_leave_out(config, group->configd->cluster.view, view);
 	exports_record_hosts(group->configd, config);

@@ -217,7 +217,7 @@ void takeover_store(struct takeover_group *item)
 		item->equal = false; /* a log may have gone, with what it knew */
 	}
 	item->equal = item->equal && equal_counts(item->config, disk_is_seen, configd->disks);
-	maps_carry(item->config, view->epoch, view->protocol, !item->forced);
+	maps_carry(item->config, view->epoch, !item->forced);
 	since_carry(item->config, view->epoch, item->forced);
 	if (takeover_by_sight(item)) {
 		copies_place_drop(item->config, disk_is_writable, configd->disks);

@@ -16,11 +16,6 @@ const char *import_new_name(const Vx__Request *request)
 	return request_flags(request).new_name;
 }
 
-bool import_needs_identity(const Vx__Request *request)
-{
-	return import_new_name(request) != NULL || request_flags(request).use_clones;
-}
-
 struct group *import_group(struct configd *configd, const Vx__Request *request)
 {
 	const char *word = plan_group(request);

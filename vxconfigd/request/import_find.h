@@ -18,9 +18,6 @@ struct import_target {
 /* Returns the new name of -n, or NULL. */
 const char *import_new_name(const Vx__Request *request);
 
-/* Returns true if the request has an option that a master of an older release would ignore. */
-bool import_needs_identity(const Vx__Request *request);
-
 /* Checks the words of -o and the new name. Returns 0, or the error of the message that it adds. */
 int import_check_options(struct request *req);
 /* Returns the imported group that is in the way of the request, or that it retries; or NULL. */

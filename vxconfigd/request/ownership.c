@@ -36,25 +36,18 @@ int ownership_check_options(struct request *req)
 {
 	const Vx__Request *request = req->request;
 	const struct flags flags = request_flags(request);
-	const bool is_renamed_temporarily = flags.temporary && flags.new_name != NULL;
 	const char *why = NULL;
 
 	if (flags.temporary && flags.shared) {
 		why = "-t is for private disk groups; the cluster imports a shared one at each "
 		      "start";
-	} else if (is_renamed_temporarily && flags.update_id) {
+	} else if (flags.temporary && flags.new_name != NULL && flags.update_id) {
 		why = "-o updateid makes a new disk group, whose name cannot be temporary; "
 		      "leave -t out";
 	} else if (flags.fenced != NULL && fenced_at_s(request) == 0) {
 		why = "-o fenced= takes HOSTID:SECONDS, with the time of the fencing since 1970";
 	}
-	if (why != NULL) {
-		return request_say(req, IMPORT_OPTIONS, plan_group(request), why);
-	}
-	return is_renamed_temporarily
-		       ? feature_check(FEATURE_TEMPORARY_NAME, req->configd->cluster.view->protocol,
-				       request->tool, plan_group(request), req->reply)
-		       : 0;
+	return why != NULL ? request_say(req, IMPORT_OPTIONS, plan_group(request), why) : 0;
 }
 
 static struct owner_intent intent_of(const Vx__Request *request)
@@ -127,18 +120,10 @@ int ownership_check_clones(struct request *req, const char *dgid)
 int ownership_check_import(struct request *req, const char *dgid, const struct copies_found *found)
 {
 	const struct owner_intent intent = intent_of(req->request);
-	uint32_t protocol = req->configd->cluster.view->protocol;
 	struct owner_decision decision;
 
 	group_lease_check_owner(req->configd, dgid, found, &intent, false, &decision);
-
-	int error = ownership_refuse(req, dgid, found, &decision);
-
-	if (error == 0 && found->config != NULL && !found->config->dg->shared) {
-		return feature_check(FEATURE_PRIVATE_IMPORT, protocol, req->request->tool,
-				     found->config->dg->name, req->reply);
-	}
-	return error;
+	return ownership_refuse(req, dgid, found, &decision);
 }
 
 int ownership_acquire(struct request *req, const struct copies_found *found)
@@ -180,14 +165,7 @@ int ownership_plan_deport(struct request *req)
 {
 	const char *name = request_flags(req->request).new_name;
 	const char *host = request_flags(req->request).host;
-	uint32_t protocol = req->configd->cluster.view->protocol;
-	int error = feature_check(ownership_is_passed(req->request) ? FEATURE_PASSING_DEPORT
-								    : FEATURE_NONE,
-				  protocol, req->request->tool, req->group->name, req->reply);
 
-	if (error != 0) {
-		return error;
-	}
 	if (name != NULL && !record_name_valid(name)) {
 		return request_say(req, NAME_INVALID, name);
 	}

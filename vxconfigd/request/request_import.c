@@ -121,57 +121,6 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 	return 0;
 }
 
-static int import_check_feature(struct import *import, const Vx__Config *config, enum feature feature,
-				const char *format, const char *name)
-{
-	char reason[VX_REASON_MAX];
-
-	if (protocol_has(request_protocol(import->req->configd), feature)) {
-		return 0;
-	}
-	snprintf(reason, sizeof(reason), format, name);
-	text_append(reason, sizeof(reason), ", which needs cluster protocol %u (vxdctl upgrade)", feature_protocol(feature));
-	return message_add(import->req->reply, import_tool(import), MSG_IMPORT_FAILED, config->dg->name, reason);
-}
-
-/*
- * A node of an older protocol would offer a volume while another node zeroes it (V91), and would
- * return other data for the sectors that a plex lists (V98).
- */
-static int import_check_features(struct import *import, const Vx__Config *config)
-{
-	int error = config->dg->transit == NULL ? 0 :
-		    import_check_feature(import, config, FEATURE_GROUP_MOVES, "a move to %s is pending",
-					 config->dg->transit->target);
-
-	if (error == 0 && (config->dg->fss || config->dg->ioship)) {
-		error = import_check_feature(import, config, FEATURE_EXPORTS, "it has %s=on", config->dg->fss ? "fss" : "ioship");
-	}
-	for (size_t i = 0; error == 0 && i < config->n_vol; i++) {
-		if (config->vol[i]->log_identity != NULL) { /* D51: an older node would misread its logs. */
-			error = import_check_feature(import, config, FEATURE_GROUP_MOVES,
-						     "volume %s comes from another disk group", config->vol[i]->name);
-		}
-		if (error == 0 && config->vol[i]->zeroing != 0) {
-			error = import_check_feature(import, config, FEATURE_ZEROING, "volume %s is being zeroed",
-						     config->vol[i]->name);
-		} else if (config->vol[i]->link != NULL) {
-			error = import_check_feature(import, config, FEATURE_INSTANT_SNAPSHOTS, "volume %s shows data of another one",
-						     config->vol[i]->name);
-		} else if (volume_is_plexless(config, config->vol[i])) { /* V156 */
-			error = error ?: import_check_feature(import, config, FEATURE_STOPPED_REPAIRS,
-							      "volume %s has no data plex", config->vol[i]->name);
-		}
-	}
-	for (size_t i = 0; error == 0 && i < config->n_plex; i++) {
-		if (config->plex[i]->unreadable[0] != '\0') {
-			error = import_check_feature(import, config, FEATURE_UNREADABLE, "plex %s lists unreadable sectors",
-						     config->plex[i]->name);
-		}
-	}
-	return error;
-}
-
 /* V146: returns true if no newer configuration can exist. Only such a one could have let a write pass the maps and links. */
 static bool import_is_newest(const struct import *import, const struct copies_found *found)
 {
@@ -255,7 +204,7 @@ static int import_propose(struct import *import, Vx__Config *config, bool is_new
 	moves_follow(config);
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
 	snapshot_import(config, cview_epoch(&configd->cluster), is_newest);
-	maps_carry(config, cview_epoch(&configd->cluster), request_protocol(configd), is_newest);
+	maps_carry(config, cview_epoch(&configd->cluster), is_newest);
 	losses_tell(found, config);
 	exports_record_hosts(configd, config);
 	propose->delta = config_diff(found, config);
@@ -389,8 +338,6 @@ static void import_on_read(void *ctx, struct copies_found *found)
 		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_NAME_TAKEN, plan_group(req->request), name);
 	} else if (import_check_disks(import, found->config) != 0) {
 		rc = -VX_E_NODISK;
-	} else if (import_check_features(import, found->config) != 0) {
-		rc = -VX_E_INVAL;
 	} else if ((rc = import_check_proof(import, found)) != 0) {
 		log_info("dg=%s import: %s", plan_group(req->request), vx_strerror(rc));
 	} else if ((rc = ownership_acquire(req, found)) != 0) {

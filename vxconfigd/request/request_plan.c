@@ -302,12 +302,9 @@ static int request_plan_verified(const struct request *req, const uint64_t *oper
 	scrub.time_s = clock_wall_ms() / 1000;
 	scrub.places = operand[2];
 	scrub.fixed = operand[3] != 0;
-	if (protocol_has(request_protocol(req->configd), FEATURE_VERIFY_OPTIONS)) {
-		scrub.decayed = operand[4];
-		scrub.all_due_s = scrub.time_s + VX_SCRUB_ALL_S;
-	}
-	return plan_verified(request_base(req), operand[0], operand[1],
-			     protocol_has(request_protocol(req->configd), FEATURE_SCRUB) ? &scrub : NULL, out_plan);
+	scrub.decayed = operand[4];
+	scrub.all_due_s = scrub.time_s + VX_SCRUB_ALL_S;
+	return plan_verified(request_base(req), operand[0], operand[1], &scrub, out_plan);
 }
 
 static int request_plan_instant(struct request *req, const uint64_t *operand, struct plan **out_plan)
@@ -606,7 +603,7 @@ void request_plan(struct request *req, void (*done)(struct request *req, int err
 	const Vx__Request *request = req->request;
 	/* the disks may have been initialised on another node a moment ago */
 	bool takes = request_is(request, VERB_vxdg_init) || request_is(request, VERB_vxdg_adddisk);
-	bool looks = takes || request_needs_disk_verbs(request) || internal_verb(request) == INTERNAL_COPIES ||
+	bool looks = takes || request_scans_first(request) || internal_verb(request) == INTERNAL_COPIES ||
 		     request_is_group_move(request);
 
 	if (request_is(request, VERB_vxdg_import)) {

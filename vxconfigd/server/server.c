@@ -255,21 +255,6 @@ static void server_say_disabled(struct configd *configd, const Vx__Request *requ
 	message_add(reply, request->tool, MSG_STATE_INVALID, what, "disabled (vxdctl enable)");
 }
 
-/* This node checks these features itself, because an older master would ignore their flags. */
-static int server_check_features(const struct configd *configd, const Vx__Request *request, Vx__Reply *reply)
-{
-	uint32_t protocol = configd->cluster.view->protocol;
-
-	if (request_creates(request) && import_needs_identity(request)) {
-		return feature_check(FEATURE_NEW_IDENTITY, protocol, request->tool, plan_group(request) ?: "", reply);
-	}
-	if (request_is_group_move(request)) {
-		return feature_check(FEATURE_GROUP_MOVES, protocol, request->tool, plan_group(request) ?: "", reply);
-	}
-	return request_needs_disk_verbs(request) ?
-		       feature_check(FEATURE_DISK_VERBS, protocol, request->tool, request->verb, reply) : 0;
-}
-
 static void server_change(struct ask *ask)
 {
 	struct configd *configd = ask->configd;
@@ -292,8 +277,6 @@ static void server_change(struct ask *ask)
 	} else if (request_creates(request) && !configd->cluster.fencing) {
 		message_add(reply, request->tool, MSG_NO_FENCING,
 			    plan_group(request) != NULL ? plan_group(request) : "", configd->cluster.node);
-	} else {
-		server_check_features(configd, request, reply);
 	}
 	if (reply->n_message > 0) {
 		ask_refuse(ask, reply);

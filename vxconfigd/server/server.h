@@ -90,8 +90,8 @@ server_answer server_startable;
 Vx__GroupInfo *server_group_info(struct group *group, bool records);
 /* Is the group of -g imported here, or none was named? Else reply says that it is not. */
 bool server_group_known(const struct ask *ask, Vx__Reply *reply);
-/* Is there a record (volume: a volume) of that name in it, or in any group? */
-bool server_has_record(const struct ask *ask, const char *name, bool volume);
+/* Is there a record of that name in it, or in any group? */
+bool server_has_record(const struct ask *ask, const char *name);
 /* server_leave.c */
 /* T30: returns true while a host has handed over, and is expected to leave in this view. */
 bool server_host_is_leaving(const struct configd *configd);

@@ -11,7 +11,6 @@
 #include "base/format/remote_path.h"
 #include "base/log.h"
 #include "base/proto.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/disk/disk_exports.h"
@@ -298,9 +297,6 @@ static void device_export(struct device_job *job, const struct disk *device)
 			      device->label.group);
 	} else if (exports && !configd->cluster.has_key) {
 		device_refuse(job, EXPORT_NO_KEY, "Device", name);
-	} else if (exports && feature_check(FEATURE_EXPORTS, configd->cluster.view->protocol,
-					    job->ask->request->tool, name, job->reply) != 0) {
-		device_end(job);
 	} else if (!device_dry_run(job)) {
 		disk_set_exported(configd->disks, device->label.diskid, exports, export_on_stored,
 				  job);

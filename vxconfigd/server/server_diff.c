@@ -19,12 +19,8 @@ static void diff_on_reply(void *ctx, int error, const char *reason, const Vx__Ip
 	struct ask *ask = ctx;
 	const Vx__Request *request = ask->request;
 	Vx__Reply *reply = ask_reply_new();
-	struct checkpoint checkpoint;
 
-	/* An older vxiod would answer another question. */
-	if (error == 0 && answer->body_case == VX__IPC__BODY_IOD_DIFF &&
-	    (!checkpoint_parse(request->operand[0], &checkpoint) ||
-	     answer->iod_diff->since == checkpoint.generation)) {
+	if (error == 0 && answer->body_case == VX__IPC__BODY_IOD_DIFF) {
 		reply->diff.len = answer->iod_diff->bits.len;
 		reply->diff.data = memcpy(record_alloc(reply->diff.len, 1),
 					  answer->iod_diff->bits.data, reply->diff.len);

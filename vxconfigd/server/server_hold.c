@@ -14,15 +14,9 @@ static void hold_on_reply(void *ctx, int error, const char *reason, const Vx__Ip
 	struct ask *ask = ctx;
 	const Vx__Request *request = ask->request;
 	const char *volume = request->operand[0];
-	bool release = strcmp(request->verb, "release") == 0;
 	Vx__Reply *reply = ask_reply_new();
 
 	(void)answer;
-	if (error == -VX_E_NOTFOUND) { /* An older vxiod knows no holds, and so has none. */
-		error = release ? 0 : error;
-		reason = "the running vxiod is of an older release; restart the cluster on this "
-			 "node";
-	}
 	if (error == -VX_E_OPEN) {
 		message_add(reply, request->tool, MSG_HOLD_TAKEN, volume, reason);
 	} else if (error != 0) {

@@ -75,40 +75,6 @@ static void io_ask_local(struct io_round *round, size_t index);
 static void io_ask_remote(struct io_round *round, size_t index);
 static void io_on_timeout(void *ctx);
 
-static bool io_is_task(const Vx__IodReport *report, const char *name)
-{
-	char id[24];
-
-	for (size_t i = 0; report != NULL && i < report->n_task + report->n_finished; i++) {
-		const Vx__Task *task =
-			i < report->n_task ? report->task[i] : report->finished[i - report->n_task];
-
-		snprintf(id, sizeof(id), "%" PRIu64, task->id);
-		if (strcmp(id, name) == 0 || strcmp(task->tag, name) == 0) {
-			return true;
-		}
-	}
-	return false;
-}
-
-/* vxtask list: what it names is a volume, or the number or tag of a task that some node told of. */
-static void io_check_tasks(struct io_round *round)
-{
-	const Vx__Request *request = round->ask->request;
-
-	for (size_t i = 0; i < request->n_operand; i++) {
-		bool found = server_has_record(round->ask, request->operand[i], true);
-
-		for (size_t k = 0; k < round->reply->n_node && !found; k++) {
-			found = io_is_task(round->reply->node[k]->io, request->operand[i]);
-		}
-		if (!found) {
-			message_add(round->reply, request->tool, MSG_TASK_UNKNOWN,
-				    request->operand[i]);
-		}
-	}
-}
-
 static void io_round_look(struct io_round *round)
 {
 	struct configd *configd = round->ask->configd;
@@ -128,10 +94,6 @@ static void io_round_look(struct io_round *round)
 	}
 	loop_timer_cancel(&round->timer);
 	TAILQ_REMOVE(&configd->server->io_rounds, round, next);
-	/* As in VxVM, level 2 lists nothing for the tag of a task that has ended. */
-	if (strcmp(round->ask->request->verb, "list") == 0 && round->ask->request->compat < 2) {
-		io_check_tasks(round);
-	}
 	ask_answer(round->ask, round->reply);
 	free(round);
 }
@@ -489,7 +451,7 @@ static bool io_names_known(const struct ask *ask, Vx__Reply *reply)
 	for (size_t i = 0; i < request->n_operand && stat && known; i++) {
 		const char *name = request->operand[i];
 
-		if (server_has_record(ask, name, false)) {
+		if (server_has_record(ask, name)) {
 			continue;
 		}
 		known = false;

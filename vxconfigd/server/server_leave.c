@@ -22,7 +22,6 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/leaving.h"
 #include "vxconfigd/metadata/handover.h"
@@ -257,8 +256,7 @@ static void transactions_keep_mirrors(const struct question *question, const str
 
 static bool group_can_hand_over(const struct group *group)
 {
-	return group_has_hosts(group) && group->state == GROUP_ENABLED &&
-	       protocol_has(group->configd->cluster.view->protocol, FEATURE_HANDOVER);
+	return group_has_hosts(group) && group->state == GROUP_ENABLED;
 }
 
 /* A deport ends a temporary name, and must not interrupt a move between groups. */
@@ -511,8 +509,7 @@ static void judge_leave(struct question *question, const Vx__Member *member)
 	}
 	if (question->reply->n_line == 0) {
 		permit_grant(question);
-	} else if (clock_ms() - request->first_ms >= VX_LEAVE_ASKED_MS &&
-		   protocol_has(configd->cluster.view->protocol, FEATURE_HANDOVER)) {
+	} else if (clock_ms() - request->first_ms >= VX_LEAVE_ASKED_MS) {
 		leaving_announce_wait(configd, question->nodeid, question->reply->line[0]);
 	}
 }

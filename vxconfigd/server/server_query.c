@@ -98,15 +98,14 @@ bool server_group_known(const struct ask *ask, Vx__Reply *reply)
 	return false;
 }
 
-bool server_has_record(const struct ask *ask, const char *name, bool volume)
+bool server_has_record(const struct ask *ask, const char *name)
 {
 	const struct group *group;
 
 	GROUP_FOREACH_ON_NODE(group, ask->configd)
 	{
 		if (group->config != NULL && query_is_wanted(ask->request, group) &&
-		    (volume ? config_vol(group->config, name) != NULL
-			    : config_name_used(group->config, name))) {
+		    config_name_used(group->config, name)) {
 			return true;
 		}
 	}

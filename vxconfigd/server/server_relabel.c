@@ -509,13 +509,5 @@ void server_relabel(struct ask *ask)
 	job->ask = ask;
 	job->configd = ask->configd;
 	job->reply = ask_reply_new();
-	/* Without the transaction, a plex on a restored disk would be trusted. */
-	if (ask->configd->cluster.member &&
-	    feature_check(FEATURE_DISK_VERBS, ask->configd->cluster.view->protocol,
-			  ask->request->tool, "flush", job->reply) != 0) {
-		ask_answer(ask, job->reply);
-		free(job);
-		return;
-	}
 	server_paths_internal(ask->configd, relabel_on_paths, job); /* every member scans */
 }

@@ -257,12 +257,8 @@ static int restore_check_node(struct restore *restore)
 				   "this node is not a member of a running cluster, so it cannot "
 				   "tell whether the group is in use");
 	}
-
-	int error = feature_check(FEATURE_BUILDING, configd->cluster.view->protocol,
-				  restore->ask->request->tool, dg->name, restore->reply);
-
-	if (error != 0 || group == NULL) {
-		return error;
+	if (group == NULL) {
+		return 0;
 	}
 	snprintf(text, sizeof(text),
 		 "it is imported; vxdg flush %s rewrites its labels and copies, and vxmake "

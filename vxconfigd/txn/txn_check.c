@@ -251,16 +251,6 @@ static bool txn_check_is_cut(const struct group *group, const Vx__Vol *before)
 	       after->restored != before->restored || strcmp(after->name, before->name) != 0;
 }
 
-/* Does it lose its block device (V47)? */
-static bool txn_check_is_unblocked(const struct group *group, const Vx__Vol *before)
-{
-	const Vx__Vol *after = before != NULL && before->block && group->pending.after != NULL
-				       ? config_vol_rid(group->pending.after, before->rid)
-				       : NULL;
-
-	return after != NULL && !after->block;
-}
-
 /* Would who has it open lose what he uses? */
 static bool txn_check_is_in_use(const struct group *group, const Vx__OpenBy *open)
 {
@@ -281,8 +271,7 @@ static bool txn_check_is_in_use(const struct group *group, const Vx__OpenBy *ope
 	if (open->yields && group->pending.after == NULL && !LIFE_MUTANT(V204_YIELD)) {
 		return false; /* V204 */
 	}
-	return group->config == NULL || txn_check_is_cut(group, vol) ||
-	       (strcmp(open->how, "block") == 0 && txn_check_is_unblocked(group, vol));
+	return group->config == NULL || txn_check_is_cut(group, vol);
 }
 
 static void txn_check_on_opens(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
@@ -321,7 +310,7 @@ static void txn_check_opens(struct txn_check *check, struct group *group)
 	for (size_t i = 0; group->config != NULL && i < group->config->n_vol; i++) {
 		const Vx__Vol *vol = group->config->vol[i];
 
-		if (txn_check_is_cut(group, vol) || txn_check_is_unblocked(group, vol)) {
+		if (txn_check_is_cut(group, vol)) {
 			PROTO_ADD(query.losing_rid, query.n_losing_rid, vol->rid);
 		}
 	}
@@ -395,19 +384,14 @@ static void txn_check_devices(struct txn_check *check, struct group *group,
 		if (!txn_check_runs(before, vol->rid)) {
 			PROTO_ADD(devices.volume, devices.n_volume, vol->name);
 		}
-		if (vol->block && (!txn_check_runs(before, vol->rid) ||
-				   !config_vol_rid(before, vol->rid)->block)) {
-			PROTO_ADD(devices.block, devices.n_block, vol->name);
-		}
 	}
-	if (devices.n_volume + devices.n_block > 0) {
+	if (devices.n_volume > 0) {
 		msg.body_case = VX__IPC__BODY_IOD_DEVICES;
 		msg.iod_devices = &devices;
 		check->waiting++;
 		iod_call(group->configd->iod, &msg, txn_check_on_devices, check);
 	}
 	free(devices.volume);
-	free(devices.block);
 }
 
 /* V87: this comes last, so that a snapshot that this node refuses freezes nothing here. */
@@ -503,8 +487,7 @@ static void txn_check_change(struct txn_check *check, struct group *group)
 		if (revision_shares_volume(group->config, after, i)) {
 			continue;
 		}
-		cut = cut || txn_check_is_cut(group, group->config->vol[i]) ||
-		      txn_check_is_unblocked(group, group->config->vol[i]);
+		cut = cut || txn_check_is_cut(group, group->config->vol[i]);
 	}
 	if (cut) {
 		txn_check_opens(check, group);

@@ -461,24 +461,3 @@ table_vxvol() {
 		2 1023 vxvol -g data set "comment=$BAD" vol1
 	END
 }
-
-# These mistakes have another number or exit code at level 1, or are none at level 2.
-table_level1() {
-	local verb
-	for verb in list monitor; do
-		echo "11 1061 vxtask $verb nosuch"
-		echo "11 1061 vxtask $verb 77777"
-		echo "11 1061 vxtask -g $GROUP $verb vol1 \"\$BAD\""
-		echo "11 1061 vxtask $verb vol1-01"
-	done
-	for verb in pause resume "set slow=1" abort; do
-		echo "11 1061 vxtask $verb nosuch"
-		echo "11 1061 vxtask $verb \"\$BAD\""
-	done
-	cat <<-'END'
-		12 1005 vxassist -g data make vol1 10m
-		12 1005 vxassist -g data make d1 10m
-		9 1002 vxdg destroy nosuch
-		9 1002 vxdg destroy "$BAD"
-	END
-}

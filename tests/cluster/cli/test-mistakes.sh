@@ -42,9 +42,6 @@ for tool in $UTILITIES; do
 	"table_$tool" | awk -v usage="$USAGE_ROWS" '$0 !~ usage || !seen[$2]++' >"$WORK/$tool"
 	check "$tool: $(wc -l <"$WORK/$tool") mistakes are refused, change nothing" tool_refuses $tool
 done
-table_level1 >"$WORK/level1"
-check "b gets a vxha.conf of level 1" on b sh -c 'sed "s/compat = 2/compat = 1/" /etc/vxha/vxha.conf >/etc/vxha/level1.conf'
-check "level 1: its own mistakes are refused, change nothing" tool_refuses level1 VXHA_CONF=/etc/vxha/level1.conf
 check "vxclustadm: no node has that name" output_has "V-80-2-2022 node nosuch: the cluster has no node" \
 	on b sh -c '! vxclustadm fenced a nosuch 2>&1'
 check "... and these were never fenced" output_has "^3: last fenced: never" on b vxclustadm fenced a 3

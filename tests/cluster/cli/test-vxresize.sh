@@ -4,7 +4,7 @@
 #
 # vxresize changes a volume and its file system together, and a refusal changes neither.
 #
-#	a, b without Pacemaker		data/ext: ext4, data/xfs: XFS, both mirrored and with block=on
+#	a, b without Pacemaker		data/ext: ext4, data/xfs: XFS, both mirrored
 # Rules: V33, V46, V56.
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
@@ -43,20 +43,16 @@ refuses() {	# refuses REGEX NODE COMMAND...
 
 lab_start 2 --disks 3 --size 1024
 for node in $NODES; do
-	# Only level 1 refuses a volume without a file system or a block device.
-	if [ "$node" = a ]; then setting compat 1; else setting compat 2; fi
 	check "the daemons of $node start" daemons_start "$node"
 	check "$node joins" on "$node" vxclustadm startnode
 done
 check "a group with two volumes is made" on a sh -ec 'vxdisk setup d1 d2 d3; vxdg -s init data d1=d1 d2=d2 d3=d3
-	vxassist -g data make ext 40m layout=mirror logtype=drl block=on init=active
-	vxassist -g data make xfs 320m layout=mirror logtype=drl block=on init=active
-	vxassist -g data make plain 1m'
+	vxassist -g data make ext 40m layout=mirror logtype=drl init=active
+	vxassist -g data make xfs 320m layout=mirror logtype=drl init=active'
 wait_for 30 "node b has the block devices" on b test -b $EXT -a -b $XFS
 
-check "a volume without a file system is refused" refuses 'holds no known file system' a vxresize -g data ext +8m
-check "so is swap space" refuses 'holds swap' a sh -c "mkswap $EXT && vxresize -g data ext +8m"
-check "so is a volume without a block device" refuses 'no block device' a vxresize -g data plain +1m
+check "-F refuses a volume without a file system" refuses 'holds no known file system' a vxresize -g data -F ext4 ext +8m
+check "swap space is refused" refuses 'holds swap' a sh -c "mkswap $EXT && vxresize -g data ext +8m"
 check "so is a volume that does not exist" refuses 'not found' a vxresize none +1m
 
 echo "# ext4"

@@ -7,8 +7,6 @@
 #	refused 'LINE' 'REGEX'		LINE fails with that reason, and changes no record
 #	also 'LINE' 'CHECK'		as right, for a line that is not counted
 #	also_refused 'LINE' 'REGEX'	as refused, for a line that is not counted
-#	level1 'LINE' 'CHECK'		as also, with compat = 1
-#	level1_refused 'LINE' 'REGEX'	as also_refused, with compat = 1
 #	given 'COMMANDS'		prepares the next line; every command must succeed
 #	fixture				destroys all groups, and makes dg1 again
 #
@@ -20,7 +18,6 @@
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 NODES="a b" NODE=a GROUP=dg1
-LEVEL1_CONF=/etc/vxha/level1.conf
 OUT='' ERR='' STATUS=0
 declare -A right_lines=() refused_lines=()
 
@@ -30,8 +27,7 @@ for utility in vxassist vxclustadm vxconfigbackup vxdctl vxdg vxdisk vxdmpadm vx
 done
 
 node_start() {	# node_start NODE
-	on "$1" sh -ec "mkdir -p /etc/vxha; printf 'disks = /dev/vxdisk/*\nfencing = unsafe-none\n' >$LEVEL1_CONF
-		{ cat $LEVEL1_CONF; echo 'compat = 2'; } >/etc/vxha/vxha.conf
+	on "$1" sh -ec "mkdir -p /etc/vxha; printf 'disks = /dev/vxdisk/*\nfencing = unsafe-none\n' >/etc/vxha/vxha.conf
 		vxiod; vxconfigd; vxclustd; vxclustadm startnode"
 }
 
@@ -101,7 +97,7 @@ soon() {	# soon COMMAND...: it succeeds within 30 s
 
 line_run() {	# line_run LINE
 	STATUS=0
-	OUT=$(on "$NODE" ${LINE_CONF:+env "VXHA_CONF=$LINE_CONF"} timeout 120 bash -c "${1//TASKID/${TASKID:-}}" \
+	OUT=$(on "$NODE" timeout 120 bash -c "${1//TASKID/${TASKID:-}}" \
 		2>"$WORK/stderr" </dev/null) || STATUS=$?
 	ERR=$(<"$WORK/stderr")
 	printf 'exit status %s\n%s\n%s\n' "$STATUS" "$OUT" "$ERR"
@@ -158,12 +154,4 @@ refused() {
 
 lines_count() {	# prints the number of lines that are right, and of all lines
 	echo "${#right_lines[@]} $((${#right_lines[@]} + ${#refused_lines[@]}))"
-}
-
-level1() {
-	LINE_KIND="level 1" LINE_CONF=$LEVEL1_CONF also "$@"
-}
-
-level1_refused() {
-	LINE_KIND="refused at level 1" LINE_CONF=$LEVEL1_CONF also_refused "$@"
 }

@@ -7,7 +7,7 @@
 # A node that leaves waits for what is mounted, and for nothing else. Memory that is full of what has to be written to a
 # volume does not stop it.
 #
-#	/mnt: ext4 -> /dev/vx/blk/data/vol1 (loop) -> /dev/vx/dsk/data/vol1 (FUSE) -> vxiod -> two disks
+#	/mnt: ext4 -> /dev/vx/dsk/data/vol1 (loop) -> /dev/vx/rdsk/data/vol1 (FUSE) -> vxiod -> two disks
 # shellcheck disable=SC2046  # lists of nodes are split on purpose
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -17,7 +17,7 @@
 
 # Loop devices are the machine's, which has other labs: by this name the test knows its own.
 VOLUME=block$$
-DEVICE=/dev/vx/dsk/$GROUP/$VOLUME BLOCK=/dev/vx/blk/$GROUP/$VOLUME
+DEVICE=/dev/vx/rdsk/$GROUP/$VOLUME BLOCK=/dev/vx/dsk/$GROUP/$VOLUME
 MOUNT=/mnt
 
 size_is() {	# size_is BYTES: on each node
@@ -58,7 +58,6 @@ refused_as_open() {	# refused_as_open NODE WORDS COMMAND...: a change, because N
 	output_has "refused by node $node: volume $VOLUME is open: $words" on a sh -c "! $* 2>&1"
 }
 
-setting compat 1 # only at this level does a volume lose its block device with block=off; test-compat.sh has level 2
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 check "the memory of vxiod is locked" memory_is_locked b
@@ -67,7 +66,6 @@ if may_flush; then
 else
 	skip_part "vxiod as an I/O flusher: needs CAP_SYS_RESOURCE"
 fi
-typed a "vxvol -g $GROUP set block=on $VOLUME"
 wait_for 10 "every node has a block device" on_all test -b $BLOCK
 check "it is as long as the volume" size_is "$(on a stat -c %s $DEVICE)"
 check "V56: it shrinks while it is open" on a sh -c "vxassist -g $GROUP -f shrinkto $VOLUME 100m <$BLOCK &&
@@ -88,8 +86,7 @@ check "... and mounted" on "$victim" mount $BLOCK $MOUNT
 check "a stop is refused, and says what is mounted where" \
 	refused_as_open "$victim" "mounted at $MOUNT" vxvol -g "$GROUP" stop "$VOLUME"
 check "so is a removal" refused_as_open "$victim" "mounted at $MOUNT" vxassist -g "$GROUP" remove volume "$VOLUME"
-check "... and to do without the block device" \
-	refused_as_open "$victim" "mounted at $MOUNT" vxvol -g "$GROUP" set block=off "$VOLUME"
+check "block=off has no effect on it" on "$victim" sh -c "vxvol -g $GROUP set block=off $VOLUME && test -b $BLOCK"
 
 echo "# power is lost in mid-write"
 files_start "$victim"
@@ -147,6 +144,6 @@ check "Pacemaker looks" set_maintenance a false
 wait_for 60 "no resync is running" volume_synced
 check "both plexes are equal on the disks" plexes_equal
 
-check "it can be taken back" on a vxvol -g "$GROUP" set block=off "$VOLUME"
-wait_for 10 "the block devices are gone" on_all sh -c "! test -e /dev/vx/blk/$GROUP"
+check "the volume is stopped" on a vxvol -g "$GROUP" stop "$VOLUME"
+wait_for 10 "the block devices are gone" on_all sh -c "! test -e /dev/vx/dsk/$GROUP"
 wait_for 10 "no loop device is left" loops_are 0

@@ -69,10 +69,9 @@ check "a write behind a gap fails" fails_with "Illegal seek" after_old_data "dd 
 check "... and zeroes nothing" works
 check "df lists no volume" not output_has "$FILE" on df
 
-echo "# umount (V66); at level 1, because at level 2 a loop device keeps every volume's file busy"
+echo "# umount (V66); without a block device, whose loop device would keep the volume's file busy"
 check "vxiod stops" on vxclustadm daemons --stop vxiod
-check "it starts at level 1" sh_on "sed -i 's/^compat = 2/compat = 1/' /etc/vxha/vxha.conf && vxiod"
-FILE=/dev/vx/dsk/g/v
+check "it starts where loop devices cannot be made" sh_on "mount --bind /dev/null /dev/loop-control && vxiod"
 check "the mirror is loaded again" load_volume --disk $D1 --disk $D2
 check "the volume is unmounted" on umount $FILE
 wait_for 5 "... and comes back" works
@@ -81,8 +80,8 @@ check "a program that has it open outlives a lazy unmount" sh_on "exec 3<$FILE &
 check "the volume is unmounted by force" on umount -f $FILE
 wait_for 5 "... and comes back" works
 check "... with no open left" not output_has "^open " ctl query
-check "it gets a block device" load_volume --disk $D1 --disk $D2 --block
-wait_for 10 "..." on test -b $BLOCK
+check "loop devices can be made again" on umount /dev/loop-control
+wait_for 30 "it gets a block device" on test -b $BLOCK
 check "it is unmounted below the block device" on umount -l $FILE
 wait_for 5 "... and comes back" works
 check "the block device still works" sh_on "cmp $OLD $BLOCK"

@@ -12,7 +12,7 @@ NODES=a DSK=/dev/vx/dsk/data
 
 probe_says() { # probe_says VOLUME ROLE
 	[ "$(on a "$TREE/build/udev/vxha_id" "/tmp/$1" | tee /dev/stderr | xargs)" = \
-		"VXHA_VOLUME=1 VXHA_ROLE=$2 VXHA_NODES=$DSK/$1" ]
+		"VXHA_VOLUME=1 VXHA_ROLE=$2 VXHA_NODES=$DSK/$1 ${DSK/dsk/blk}/$1" ]
 }
 
 # udev names a device by a node outside /dev/vx.
@@ -21,7 +21,6 @@ node_copy() { # node_copy VOLUME
 }
 
 lab_start 1 --disks 2
-setting compat 2
 check "the daemons start" daemons_start a
 check "a volume gets a snapshot" on a sh -ec 'vxdisk setup d1 d2; vxdg init data d1 d2
 	vxassist -g data make vol1 4m d1; vxassist -g data snapstart vol1; vxassist -g data snapshot vol1 snap'

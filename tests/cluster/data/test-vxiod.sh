@@ -375,11 +375,9 @@ check "the volume is removed by force" ctl unload --force
 check "nothing can be written" not on sh -c "echo lost >/mnt/file && sync -f /mnt/file"
 check "... but it can be unmounted" on timeout 20 umount /mnt
 wait_for 5 "and nothing is left" not loop_is_used
-check "vxiod starts again at level 1, where only --block gives a volume a loop device" on sh -c \
-	"vxclustadm daemons --stop vxiod && sed -i 's/^compat = 2/compat = 1/' /etc/vxha/vxha.conf && vxiod"
 begin changes sh -c "while :; do
-	'$TOOLS/iodctl' load --disk $D1 --disk $D2 --len $SECTORS --block
-	'$TOOLS/iodctl' load --disk $D1 --disk $D2 --len $SECTORS; done"
+	'$TOOLS/iodctl' load --disk $D1 --disk $D2 --len $SECTORS
+	'$TOOLS/iodctl' unload; done"
 for pause in 1 1.1 1.23 1.37; do
 	sleep $pause
 	vxiod=$(on cat /run/vxha/vxiod.pid)
@@ -395,7 +393,6 @@ check "nothing is left" not on ls /dev/vx/blk/g
 wait_for 30 "... on the machine either" not has_loops
 
 echo "# ends in order"
-check "the next vxiod has level 2 again" on sed -i 's/^compat = 1/compat = 2/' /etc/vxha/vxha.conf
 check "load" ctl load --disk $D1 --disk $D2 --disk $D3 --len $SECTORS --columns 3
 check "dirty at the end" on dd if=/dev/urandom of=$FILE bs=64k count=200 oflag=direct conv=notrunc
 # V16

@@ -66,6 +66,7 @@ for node in $NODES; do
 	lab product "$node" "$NEW_BUILD"
 	lab boot "$node"
 done
+level_change
 cluster_start
 for node in $NODES; do
 	check "node $node runs the new program" runs_build "$NEW_BUILD" "$node"

@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash
 #
-# A running cluster of the released program on local disks is upgraded node by node under writes.
+# A running cluster of the released program on local disks is upgraded: node by node under writes, or by a stop of
+# all nodes if its protocol has ended.
 # The test that sources this file sets RELEASE.
 #
 #	a, b, c with Pacemaker, and one exported disk each; the volumes ab, bc and ac have their mirrors on those hosts
 #
 # Each release serves its disks to the other (V187, V188). A host of the release asks a master of either release whether it
-# may leave (R32), its mirrors are detached (T29), and the new program brings them up to date. Protocol 27 brings TLS (V199).
+# may leave (R32), its mirrors are detached (T29), and the new program brings them up to date.
 # shellcheck disable=SC2046,SC2086 # lists of nodes are split on purpose
 LOCAL=1
 . "$(dirname "$0")/../../lab/testlib.sh"
@@ -30,6 +31,7 @@ upgrade() {
 
 	others=$(others_of "$node")
 	echo "# node $node is upgraded"
+	mount_moves "$node"
 	check "the new files are installed on $node" install_new "$node"
 	check "no write of $node has failed" stampers_stop "$node"
 	check "it goes to standby" set_standby "$node" "$node" on
@@ -41,6 +43,7 @@ upgrade() {
 	wait_for 150 "all nodes are members" runs_with 3 $NODES
 	wait_for 60 "... with all devices" devices_there
 	check "it runs the new daemons" runs_build "$NEW_BUILD" "$node"
+	mount_moves "$node"
 	check "... and reads all that was written" data_is_whole "$node" --live
 	stampers_start "$node"
 	stampers_write $NODES
@@ -64,6 +67,44 @@ withdrawal_holds() {	# withdrawal_holds NODE: it runs the new program, and the m
 	check "... and its volume is not there" vol_missing "$1" withdrawn
 }
 
+# As docs/local-disks.md allows, the next node does not wait for the mirrors of the last one.
+upgrade_rolling() {
+	mount_make
+	upgrade b
+	protocol_stays b
+	withdrawal_holds b
+	upgrade a
+	wait_for 60 "a new node becomes the master" on b vxclustadm setmaster b
+	wait_for 30 "the data between the releases are encrypted" output_has '^ok +hosts.connect .*with TLS' on a sh -c 'vxdctl check || true'
+	upgrade c
+	protocol_raise a
+}
+
+upgrade_cold() {
+	local node
+
+	for node in $NODES; do
+		check "no write of $node has failed" stampers_stop "$node"
+	done
+	# Release 0.4.0 does not record when a host has left, so the disks of the first ones would count as stale (D62).
+	check "the group is deported" on a vxdg deport data
+	check "the cluster is stopped" on a crm_resource -r vxclust-clone --meta -p target-role -v Stopped
+	for node in $NODES; do
+		wait_for 150 "the daemons of $node have ended" not on "$node" pgrep -x 'vxiod|vxconfigd|vxclustd'
+		check "... and it gets the new files" install_new "$node"
+	done
+	wait_for 60 "Pacemaker has finished the stop" pacemaker_is_idle
+	check "the cluster is started" on a crm_resource -r vxclust-clone --meta -d target-role
+	wait_for 150 "all nodes are members" runs_with 3 $NODES
+	wait_for 60 "the group is imported" on a vxdg -s import data
+	check "... and its volumes start" on a vxvol -g data startall
+	wait_for 60 "all nodes have the devices" devices_there
+	for node in $NODES; do
+		check "node $node runs the new daemons" runs_build "$NEW_BUILD" "$node"
+	done
+	stampers_start $NODES
+}
+
 released_need
 lab_start 3 --pacemaker --local-disks 1 --size 192 --encrypt
 story_need group
@@ -82,19 +123,11 @@ check "the old vxbackup makes a backup" on a sh -ec "mkdir $WORK/backups; vxback
 stampers_start $NODES
 stampers_write $NODES
 
-# As docs/local-disks.md allows, the next node does not wait for the mirrors of the last one.
-upgrade b
-protocol_stays b
-withdrawal_holds b
-upgrade a
-wait_for 60 "a new node becomes the master" on b vxclustadm setmaster b
 if [ "$OLD_PROTOCOL" -lt 27 ]; then
-	wait_for 30 "the data for the old node are not encrypted" output_has '^c/1 +used +none' on a sh -c 'vxstatus || true'
+	upgrade_cold
 else
-	wait_for 30 "the data between the releases are encrypted" output_has '^ok +hosts.connect .*with TLS' on a sh -c 'vxdctl check || true'
+	upgrade_rolling
 fi
-upgrade c
-protocol_raise a
 stampers_write $NODES
 for node in $NODES; do
 	wait_for 30 "the data of $node are encrypted" output_has '^ok +hosts.connect .*with TLS' on "$node" sh -c 'vxdctl check || true'

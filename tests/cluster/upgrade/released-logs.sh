@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash
 #
-# The logs of a release get change maps while they are in use, with a plex detached and, from 0.2.0 on, a snapshot taken.
+# The logs of a release get change maps after a stop of the whole cluster, with a plex detached and, from 0.2.0 on, a snapshot taken.
 # The master loses power when it has written the new logs, but not yet the configuration (V117).
 # The test that sources this file sets RELEASE.
 #
@@ -34,12 +34,6 @@ has_maps() {	# has_maps NODE VOLUME
 	output_has '^maps:' on "$1" vxprint -g data -l "$2"
 }
 
-lacks_maps() {	# lacks_maps NODE VOLUME
-	local records
-
-	records=$(on "$1" vxprint -g data -l "$2") && ! grep '^maps:' <<<"$records"
-}
-
 copies_little() {	# copies_little PLEX
 	on b vxtask --all list --json | tee /dev/stderr |
 		json_is "[.tasks[] | select(.plex == \"$1\")] | last | .state == \"done\" and .total < $REGIONS / 4"
@@ -64,32 +58,40 @@ fi
 check "a plex is detached" on a vxplex -g data det vol1-02
 check "... and misses a write that nothing repeats" write_mib b $DEVICE 200
 
-echo "# the nodes are upgraded one by one"
-for node in c b a; do
+echo "# all nodes stop, and start with the new program"
+stampers_write $NODES
+for node in $NODES; do
 	check "the writer of $node stops" stampers_stop "$node"
+done
+for node in c b a; do
 	check "node $node stops" on "$node" sh -c 'vxclustadm stopnode && vxclustadm daemons --stop'
+done
+for node in $NODES; do
 	lab product "$node" "$NEW_BUILD"
 	lab crash "$node"
 	lab boot "$node"
+done
+level_change
+STAMPED=$UNCACHED/data/vol1
+for node in $NODES; do
 	wait_for 60 "Corosync of $node sees all nodes" sees_members "$node" 3
+done
+
+echo "# the conversion"
+# Other transactions can come first, but only the conversion writes logs.
+check "node a is to stop when it has written new logs" on a sh -c 'mkdir -p /run/vxha && echo P8_LOGS >/run/vxha/fault'
+node_start a >/dev/null 2>&1 &
+wait_for 60 "it starts as the master, and writes them" on a test -e /run/vxha/fault.hit
+inject_now "it loses power" lab crash a
+wait $! || true
+for node in b c; do
+	wait_for 60 "Corosync of $node has lost it" sees_members "$node" 2
 	check "node $node starts with the new program" node_start "$node"
 	wait_for 30 "... and has the volume" volume_is_usable "$node"
 	stampers_start "$node"
 done
-stampers_write $NODES
-check "the log has no maps yet" lacks_maps b vol1
-
-echo "# the conversion"
-check "node a becomes the master" on a vxclustadm setmaster a
-wait_for 30 "it has taken over" role_is a MASTER
-# Other transactions of the new protocol can come first, but only the conversion writes logs.
-check "it is to stop when it has written new logs" on a sh -c 'echo P8_LOGS >/run/vxha/fault'
-check "the protocol is raised" on b vxdctl upgrade
-wait_for 40 "the master has written the new logs" on a test -e /run/vxha/fault.hit
-check "... and has not committed the conversion" lacks_maps b vol1
-check "it loses power" lab crash a
-stampers_reap a || true
-wait_for 60 "the next master converts the log" has_maps b vol1
+wait_for 60 "the log has maps" has_maps b vol1
+check "... by a conversion of the next master" daemon_logged b vxconfigd 'seq=[0-9]+ vxconfigd convertlogs'
 stampers_write b c
 
 check "the plex is attached" on b vxplex -g data att vol1 vol1-02
@@ -97,7 +99,7 @@ wait_for 60 "... with only the changes" copies_little vol1-02
 if [ "$RELEASE" != 0.1.0 ]; then
 	check "the snapshot has maps too" has_maps b snap
 	mirror=$(on b vxprint -g data -ht snap | awk '$1 == "pl" && $5 != "LOG" { print $2 }')
-	check "it returns" on b vxassist -g data snapback snap
+	check "the snapshot returns" on b vxassist -g data snapback snap
 	wait_for 60 "... with only the changes" copies_little "$mirror"
 fi
 for node in b c; do

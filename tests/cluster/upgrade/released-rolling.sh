@@ -28,6 +28,7 @@ upgrade() {
 	local node=$1
 
 	echo "# node $node is upgraded"
+	mount_moves "$node"
 	check "the new files are installed on $node" install_new "$node"
 	check "the new utilities change the configuration through the old daemons" change "$node" "new utility on $node"
 	check "... and show them" on "$node" sh -ec 'vxclustadm nodestate; vxclustadm daemons; vxdisk list; vxstat -g data'
@@ -44,6 +45,7 @@ upgrade() {
 	check "node $node comes back" on "$node" crm_standby -D
 	all_serve
 	check "it runs the new daemons" runs_build "$NEW_BUILD" "$node"
+	mount_moves "$node"
 	check "it reads all that was written" data_is_whole "$node" --live
 	ongoing_write
 	stampers_start "$node"
@@ -89,10 +91,6 @@ restart_all() {
 	all_serve
 }
 
-case $(PATH=$PATH:/usr/sbin pacemakerd --version) in
-'Pacemaker 2'*) ;;
-*) [ "$RELEASE" != 0.1.0 ] || skip "release 0.1.0 cannot confirm a fencing with Pacemaker 3" ;;
-esac
 released_need
 lab_start 3 --pacemaker --disks $DISK_COUNT --size 192
 story_need cluster
@@ -106,6 +104,7 @@ additions_make
 # The deep monitor of the released agents fails if a volume is removed while it runs, so it starts after the removal.
 check "Pacemaker manages the shared groups" on a sh "$TREE/crm-examples/10-vxclust-demo.pcs.sh" $SHARED_GROUPS
 wait_for 150 "... and has started their monitors" pacemaker_is_idle
+mount_make
 ongoing_start
 layout=$(layout_print a)
 
@@ -126,7 +125,6 @@ check "an old node sees no damaged disk" output_has '^ *6$' on "$last" sh -c 'vx
 upgrade "$last"
 
 protocol_raise "$second"
-wait_for 60 "the log gets change maps under the writes (V117)" output_has '^maps: ' on a vxprint -g data -l vol1
 for node in $NODES; do
 	wait_for 60 "each label has got the identity of its disk, seen from $node" disks_have_udid "$node" d{1..6}
 done

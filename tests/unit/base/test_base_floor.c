@@ -141,7 +141,7 @@ START_TEST(conf_missing_is_told)
 	ck_assert_int_eq(conf_read(NULL, &conf, text), 0);
 	ck_assert(conf_is_missing(conf, text));
 	ck_assert_str_eq(text,
-			 "/nonexistent/vxha.conf does not exist, the defaults are used: compat=1, "
+			 "/nonexistent/vxha.conf does not exist, the defaults are used: "
 			 "block_driver=auto, disks=/dev/disk/by-id/*, disk_identity=wwid, "
 			 "fencing=pacemaker, io_while_fencing=exclusive, "
 			 "data_encryption=auto, data_link=auto, data_port=10810, "

@@ -56,7 +56,7 @@ static const struct {
 	{ "make v 1m layout=mirror layout=log tag=a=1 tag=b",
 	  "make v 1m [layout=mirror,log] [tag=a=1,b]" },
 	{ "make v 1m logtype=dco drl=on dcoversion=20", "make v 1m [logtype=dco]" },
-	{ "make v 1m nmirror=2 dcoversion=20", "make v 1m [nmirror=2] [logtype=drl]" },
+	{ "make v 1m nmirror=2 dcoversion=20", "make v 1m [nmirror=2] [logtype=dco]" },
 	{ "add log v logtype=drl nlogs=2", "addlog v [nlog=2]" },
 	{ "remove mirror v alloc=!d1", "remove mirror v !d1" },
 	{ "add -b mirror v", "mirror v" },

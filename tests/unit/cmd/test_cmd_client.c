@@ -144,9 +144,9 @@ static void answer_progress(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned 
 
 START_TEST(test_progress)
 {
-	type(vxassist_run, answer_progress, "vxassist -v -g data make vol1 1g");
+	type(vxassist_run, answer_progress, "vxassist -v -g data make vol1 1g init=active");
 	check(0, "", "vol1: 50% of 409600 sectors\n");
-	type(vxassist_run, answer_progress, "vxassist -g data make vol1 1g");
+	type(vxassist_run, answer_progress, "vxassist -g data make vol1 1g init=active");
 	check(0, "", "");
 }
 END_TEST
@@ -166,7 +166,7 @@ static void answer_broken_committed(struct ipc_peer *peer, const Vx__Ipc *msg, u
 
 START_TEST(test_broken_committed)
 {
-	type(vxassist_run, answer_broken_committed, "vxassist -g data make vol1 1g");
+	type(vxassist_run, answer_broken_committed, "vxassist -g data make vol1 1g init=active");
 	ck_assert_ptr_nonnull(strstr(result.err, "WARNING V-80-1-1105 no final answer"));
 	check(0, "", "NOTICE V-80-1-1106 the change was committed");
 }
@@ -211,7 +211,7 @@ static void answer_unknown_first(struct ipc_peer *peer, const Vx__Ipc *msg, unsi
 
 START_TEST(test_unknown_stays_unknown)
 {
-	type(vxassist_run, answer_unknown_first, "vxassist -g data make vol1 1g");
+	type(vxassist_run, answer_unknown_first, "vxassist -g data make vol1 1g init=active");
 	check(6, "", "ERROR V-80-1-1108 the outcome is not known");
 	type(vxdctl_run, answer_unknown, "vxdctl outcome 000102030405060708090a0b0c0d0e0f");
 	check(6, "unknown\n", "");
@@ -261,7 +261,7 @@ START_TEST(test_unknown_why)
 		      "%s", result.err);
 	ck_assert_ptr_null(strstr(result.err, "V-80-1-1105"));
 	check(6, "", "ERROR V-80-1-1141 the outcome is not known");
-	type(vxassist_run, answer_master_away, "vxassist -g data make vol1 1g");
+	type(vxassist_run, answer_master_away, "vxassist -g data make vol1 1g init=active");
 	ck_assert_ptr_nonnull(strstr(result.err, "ERROR V-80-1-1041 the reason\n"));
 	check(0, "", "NOTICE V-80-1-1106 the change was committed");
 }

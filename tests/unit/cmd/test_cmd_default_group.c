@@ -5,7 +5,6 @@
 
 #include "base/limits.h"
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/cli/usage.h"
 #include "vxconfigd/cmd/cli/utilities.h"
@@ -98,41 +97,12 @@ START_TEST(test_group_of_the_object)
 }
 END_TEST
 
-START_TEST(test_help_shows_the_letters_of_the_level)
-{
-	static const struct tool_option options[] = {
-		{ 'v', "verbose", NULL, OPTION_LOCAL, "progress" },
-		{ 0, "volume", NULL, OPTION_LOCAL, "the volume" },
-		OPTION_ROW_END,
-	};
-	static const char *const wanted[][2] = {
-		{ "  -v, --verbose  ", "compat = 2:\n  -v, --volume\n" },
-		{ "  -v, --volume  ", "compat = 1:\n  -v, --verbose\n" },
-	};
-	struct tool tool = vxvol_tool;
-	char *text = NULL;
-	size_t size;
-	FILE *out = open_memstream(&text, &size);
-
-	tool.option = options;
-	tool.vxvm_letters = "v=volume";
-	compat_level_set((unsigned int)_i + 1);
-	usage_print(&tool, out);
-	fclose(out);
-	ck_assert_ptr_nonnull(strstr(text, wanted[_i][0]));
-	ck_assert_ptr_nonnull(strstr(text, wanted[_i][1]));
-	ck_assert_ptr_null(strstr(text, wanted[1 - _i][0]));
-	free(text);
-}
-END_TEST
-
 int main(void)
 {
 	Suite *suite = suite_create("cmd default group");
 	TCase *tcase = tcase_create("default group");
 
 	tcase_add_loop_test(tcase, test_group_of_the_object, 0, VX_COUNT_OF(cases));
-	tcase_add_loop_test(tcase, test_help_shows_the_letters_of_the_level, 0, 2);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);
 }

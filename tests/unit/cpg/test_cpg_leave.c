@@ -363,7 +363,6 @@ START_TEST(full_list_of_leavers)
 				.nodeid = id,
 				.nid = id + 5,
 				.incarnation = life << 32 | id,
-				.fenced_at = 100 + life,
 				.how = life == 4 && id == 2 ? VIEW_LOST : VIEW_CLEAN,
 			};
 
@@ -373,7 +372,6 @@ START_TEST(full_list_of_leavers)
 	ck_assert_uint_eq(count, 4);
 	for (size_t i = 0; i < 2; i++) {
 		ck_assert_uint_eq(list[i].nid, list[i].nodeid + 5);
-		ck_assert_uint_eq(list[i].fenced_at, 109);
 		ck_assert_int_eq(list[i].how, i == 1 ? VIEW_LOST : VIEW_CLEAN);
 	}
 }

@@ -78,13 +78,6 @@ START_TEST(a_number_means_only_that_link)
 }
 END_TEST
 
-START_TEST(an_older_host_serves_at_one_address)
-{
-	exports.address = links.node[1].link[1].address;
-	expect_links(LINK_ORDER_AUTO, LINK_ORDER_AUTO, "1");
-}
-END_TEST
-
 /* Each node holds the keys that its text names, the oldest first. Returns those in use then. */
 static const char *keys_in_use(const char *first, const char *second, size_t *out_kept)
 {
@@ -138,7 +131,6 @@ int main(void)
 	tcase_add_checked_fixture(tcase, setup, NULL);
 	tcase_add_test(tcase, the_link_of_the_token_comes_last);
 	tcase_add_test(tcase, a_number_means_only_that_link);
-	tcase_add_test(tcase, an_older_host_serves_at_one_address);
 	tcase_add_test(tcase, a_key_is_used_when_all_nodes_have_it);
 	suite_add_tcase(suite, tcase);
 	return suite_run(suite);

@@ -15,7 +15,7 @@ static struct view_packet sample(enum view_packet_type type)
 	};
 
 	packet.coordinator = 1;
-	packet.self = (struct view_member){ 2, 1, UINT64_C(9) << 32 | 4711, 0x1003, 12345, -5, 10, 11, true, true };
+	packet.self = (struct view_member){ 2, 1, UINT64_C(9) << 32 | 4711, 0x1003, -5, 10, 11, true, true };
 	packet.last_epoch = 0x1203;
 	packet.protocol = 13;
 	packet.upgrade = packet.leaving = packet.ready = true;
@@ -26,11 +26,11 @@ static struct view_packet sample(enum view_packet_type type)
 	packet.view.master = 1;
 	for (uint32_t i = 0; i < VX_NODES_MAX; i++) {
 		packet.view.member[i] =
-			(struct view_member){ i + 1, i, i + 1000, 0x1003, 7 * i, (int32_t)i, 11, 12, i % 2 == 1, i % 3 == 1 };
+			(struct view_member){ i + 1, i, i + 1000, 0x1003, (int32_t)i, 11, 12, i % 2 == 1, i % 3 == 1 };
 		packet.view.leaver[2 * i] =
-			(struct view_leaver){ i + 1, i, i + 50, 60 + i, VIEW_ABORTED, false, false };
+			(struct view_leaver){ i + 1, i, i + 50, VIEW_ABORTED, false, false };
 		packet.view.leaver[2 * i + 1] =
-			(struct view_leaver){ i + 1, i, i + 70, 60 + i, VIEW_CLEAN, true, false };
+			(struct view_leaver){ i + 1, i, i + 70, VIEW_CLEAN, true, false };
 		packet.view.joiner[i] = i + 1;
 	}
 	packet.view.member_count = packet.view.joiner_count = VX_NODES_MAX;
@@ -63,7 +63,6 @@ static void member_same(const struct view_member *a, const struct view_member *b
 	ck_assert_uint_eq(a->nid, b->nid);
 	ck_assert_uint_eq(a->incarnation, b->incarnation);
 	ck_assert_uint_eq(a->joined_epoch, b->joined_epoch);
-	ck_assert_uint_eq(a->fenced_at, b->fenced_at);
 	ck_assert_int_eq(a->preference, b->preference);
 	ck_assert_uint_eq(a->proto_min, b->proto_min);
 	ck_assert_uint_eq(a->proto_max, b->proto_max);
@@ -79,7 +78,6 @@ static void view_same(const struct view *a, const struct view *b, bool newview)
 	ck_assert_uint_eq(a->leaver_count, b->leaver_count);
 	for (size_t i = 0; i < a->leaver_count; i++) {
 		ck_assert_uint_eq(a->leaver[i].incarnation, b->leaver[i].incarnation);
-		ck_assert_uint_eq(a->leaver[i].fenced_at, b->leaver[i].fenced_at);
 		ck_assert_int_eq(a->leaver[i].how, b->leaver[i].how);
 		ck_assert_int_eq(a->leaver[i].equal, b->leaver[i].equal);
 	}

@@ -158,16 +158,6 @@ START_TEST(tags_are_set_renamed_and_removed)
 }
 END_TEST
 
-START_TEST(what_an_older_node_would_mishandle_is_refused)
-{
-	s->env.protocol = feature_protocol(FEATURE_ZEROING) - 1;
-	sample_refuse(s, "vxassist -g data make v 1m init=zero", MSG_SPACE_PROTOCOL, "upgrade");
-	sample_refuse(s, "vxassist -g data make v 1m tag=a", MSG_SPACE_PROTOCOL, "upgrade");
-	sample_refuse(s, "vxassist -g data make v 1m layout=concat-mirror", MSG_SPACE_PROTOCOL,
-		      "upgrade");
-}
-END_TEST
-
 static void zeroed(const char *name)
 {
 	const Vx__Vol *vol = sample_vol(s, name);
@@ -254,6 +244,16 @@ START_TEST(a_restored_volume_is_not_zeroed_again)
 }
 END_TEST
 
+/* R21: the master checks the feature of each verb's row. */
+START_TEST(a_verb_waits_for_the_protocol_of_its_feature)
+{
+	s->env.protocol = feature_protocol(FEATURE_NONE) - 1;
+	sample_refuse(s, "vxassist -g data make v 1m", MSG_SPACE_PROTOCOL, "vxdctl upgrade");
+	s->env.protocol++;
+	sample_do(s, "vxassist -g data make v 1m");
+}
+END_TEST
+
 int main(void)
 {
 	Suite *suite = suite_create("vxconfigd_assist");
@@ -267,13 +267,13 @@ int main(void)
 	tcase_add_test(all, concat_mirror_is_layered_and_grows);
 	tcase_add_loop_test(all, maxgrow_is_exactly_what_growby_accepts, 0, VX_COUNT_OF(growing));
 	tcase_add_test(all, tags_are_set_renamed_and_removed);
-	tcase_add_test(all, what_an_older_node_would_mishandle_is_refused);
 	tcase_add_test(all, only_the_report_of_a_zeroing_ends_it);
 	tcase_add_test(all, a_layered_volume_waits_for_its_last_column);
 	tcase_add_test(all, only_an_empty_volume_is_zeroed_later);
 	tcase_add_test(all, a_plex_that_is_not_zeroed_never_counts_as_current);
 	tcase_add_test(all, a_volume_that_an_older_release_offered_is_not_zeroed);
 	tcase_add_test(all, a_restored_volume_is_not_zeroed_again);
+	tcase_add_test(all, a_verb_waits_for_the_protocol_of_its_feature);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

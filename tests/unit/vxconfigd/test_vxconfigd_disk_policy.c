@@ -45,10 +45,6 @@ START_TEST(flags_are_checked)
 	sample_refuse(s, "vxedit -g data set spare=maybe d2", MSG_ATTR_INVALID, "on or off");
 	sample_refuse(s, "vxedit -g data set spare=on v", MSG_DISK_MEDIA_UNKNOWN, "v");
 	sample_refuse(s, "vxedit -g data set spare=on mode=0600 d2", MSG_USAGE, "two commands");
-	s->env.protocol = feature_protocol(FEATURE_DISK_FLAGS) - 1;
-	sample_refuse(s, "vxedit -g data set spare=on d2", MSG_SPACE_PROTOCOL, "vxdctl upgrade");
-	sample_refuse(s, "vxdisk -g data settag d2 a=b", MSG_SPACE_PROTOCOL, "vxdctl upgrade");
-	sample_refuse(s, "vxedit -g data set mirror=a v", MSG_SPACE_PROTOCOL, "vxdctl upgrade");
 }
 END_TEST
 

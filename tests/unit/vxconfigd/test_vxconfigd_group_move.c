@@ -194,8 +194,6 @@ START_TEST(what_cannot_end_is_refused_before_it_begins)
 	ck_assert_uint_eq(begin(data, other, "vxdg join data other"), MSG_GROUP_MOVE_NAME);
 	data_do("vxassist -g data mirror w d5");
 	ck_assert_uint_eq(begin(data, other, "vxdg move data other w x"), MSG_GROUP_MOVE_VOLUME);
-	data->env.protocol = 24;
-	ck_assert_uint_eq(begin(data, other, "vxdg move data other s"), MSG_SPACE_PROTOCOL);
 }
 END_TEST
 
@@ -209,9 +207,6 @@ START_TEST(only_generated_names_are_replaced)
 	ck_assert_uint_eq(reply->n_line, 2);
 	ck_assert_ptr_nonnull(strstr(reply->line[0], "the one of w is renamed to w-02"));
 	ck_assert_ptr_nonnull(strstr(reply->line[1], "the one of d4 is renamed to d4-03"));
-	data->env.protocol = 26;
-	ck_assert_uint_eq(begin(data, other, "vxdg join data other"), MSG_GROUP_MOVE_NAME);
-	data->env.protocol = 27;
 	data_do("vxedit -g data rename w-01 chosen");
 	sample_do(other, "vxedit -g other rename w-01 chosen");
 	ck_assert_uint_eq(begin(data, other, "vxdg join data other"), MSG_GROUP_MOVE_NAME);

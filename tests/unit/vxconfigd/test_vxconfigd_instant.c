@@ -104,15 +104,6 @@ START_TEST(what_cannot_be_done_is_refused)
 }
 END_TEST
 
-START_TEST(an_older_protocol_has_neither_caches_nor_links)
-{
-	s->env.protocol = 24;
-	sample_refuse(s, "vxcache -g data make c cachevolname=w", MSG_SPACE_PROTOCOL, "instant");
-	sample_refuse(s, "vxsnap -g data make source=w/newvol=x/cachesize=1m", MSG_SPACE_PROTOCOL,
-		      "instant");
-}
-END_TEST
-
 START_TEST(a_new_cache_is_stopped_and_needs_room_for_one_slot)
 {
 	sample_do(s, "vxassist -g data make tiny 128k");
@@ -211,7 +202,6 @@ int main(void)
 
 	tcase_add_checked_fixture(tcase, setup, teardown);
 	tcase_add_loop_test(tcase, what_cannot_be_done_is_refused, 0, VX_COUNT_OF(REFUSALS));
-	tcase_add_test(tcase, an_older_protocol_has_neither_caches_nor_links);
 	tcase_add_test(tcase, a_new_cache_is_stopped_and_needs_room_for_one_slot);
 	tcase_add_test(tcase, one_transaction_takes_all_snapshots);
 	tcase_add_test(tcase, attributes_apply_to_the_tuples);

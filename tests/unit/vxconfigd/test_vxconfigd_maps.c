@@ -142,9 +142,9 @@ START_TEST(maps_end_with_their_generations)
 }
 END_TEST
 
-static void view_begin(uint64_t epoch, uint32_t protocol, bool is_forced)
+static void view_begin(uint64_t epoch, bool is_forced)
 {
-	maps_carry(s->config, epoch, protocol, !is_forced);
+	maps_carry(s->config, epoch, !is_forced);
 	since_carry(s->config, epoch, is_forced);
 }
 
@@ -152,12 +152,12 @@ START_TEST(the_epoch_vouches_for_them)
 {
 	sample_do(s, "vxassist -g data make v 10m layout=mirror nlog=1 init=active");
 	sample_do(s, "vxplex -g data det v-02");
-	view_begin(0x200, VX_PROTOCOL_MAX, false);
+	view_begin(0x200, false);
 	ck_assert(has_maps("v") && sample_plex(s, "v-02")->since != 0);
 	if (_i == 0) {
 		s->config->epoch = 0x300; /* the view of an older release */
 	}
-	view_begin(0x400, feature_protocol(FEATURE_CHANGE_MAPS) - (_i == 1), _i == 2);
+	view_begin(0x400, _i == 1);
 	ck_assert(!has_maps("v"));
 	sample_do(s, "vxassist -g data make w 10m layout=mirror nlog=1");
 	ck_assert(has_maps("w") && !has_maps("v"));
@@ -167,17 +167,15 @@ END_TEST
 
 START_TEST(old_logs_are_converted_with_their_generation)
 {
-	s->env.protocol = feature_protocol(FEATURE_CHANGE_MAPS) - 1;
-	sample_refuse(s, "vxassist -g data make v 10m layout=mirror nlog=1 regionsize=64k",
-		      MSG_SPACE_PROTOCOL, "upgrade");
+	s->has_old_logs = true;
 	sample_do(s, "vxassist -g data make v 10m layout=mirror nlog=2 init=active");
 	snapshot("one");
 	sample_do(s, "vxplex -g data det v-02");
-	ck_assert(!convert());
+	ck_assert(!has_maps("v") && !has_maps("one"));
 
 	uint64_t since = sample_plex(s, "v-02")->since;
 
-	s->env.protocol = VX_PROTOCOL_MAX;
+	s->has_old_logs = false;
 	ck_assert(maps_are_wanted(s->config) && convert());
 	ck_assert(has_maps("v") && has_maps("one") && !maps_are_wanted(s->config));
 	ck_assert(since != 0 && sample_plex(s, "v-02")->since == since);
@@ -256,7 +254,7 @@ int main(void)
 	tcase_add_test(all, only_new_space_is_blank);
 	tcase_add_test(all, each_plex_and_snapshot_has_its_own_generation);
 	tcase_add_loop_test(all, maps_end_with_their_generations, 0, VX_COUNT_OF(endings));
-	tcase_add_loop_test(all, the_epoch_vouches_for_them, 0, 3);
+	tcase_add_loop_test(all, the_epoch_vouches_for_them, 0, 2);
 	tcase_add_test(all, old_logs_are_converted_with_their_generation);
 	tcase_add_test(all, a_command_that_fitted_still_fits);
 	tcase_add_test(all, the_maps_grow_with_the_volume);

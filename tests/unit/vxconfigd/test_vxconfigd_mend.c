@@ -56,8 +56,6 @@ START_TEST(references_follow_a_new_name)
 	sample_do(s, "vxedit -g data rename d2-01 piece");
 	ck_assert_str_eq(config_sd(s->config, "piece")->orig_disk, "third");
 	sample_refuse(s, "vxedit -g data rename v near", MSG_NAME_EXISTS, "near");
-	s->env.protocol = feature_protocol(FEATURE_MEND) - 1;
-	sample_refuse(s, "vxedit -g data rename v w", MSG_BUILD_PROTOCOL, "vxdctl upgrade");
 }
 END_TEST
 

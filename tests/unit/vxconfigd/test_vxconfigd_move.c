@@ -179,8 +179,6 @@ START_TEST(what_cannot_be_copied_is_refused)
 	sample_refuse(s, "vxevac evac -g data d2", MSG_MOVE_REFUSED, "no up-to-date plex");
 	sample_do(s, "vxvol -g data stop v");
 	sample_refuse(s, "vxevac evac -g data d2", MSG_MOVE_REFUSED, "not started");
-	s->env.protocol = feature_protocol(FEATURE_MOVES) - 1;
-	sample_refuse(s, "vxevac evac -g data d2", MSG_SPACE_PROTOCOL, "vxdctl upgrade");
 }
 END_TEST
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The planner stores the owner, group and mode of a volume, from protocol 24 on. */
+/* The planner stores the owner, group and mode of a volume. */
 #include <stdio.h>
 
 #include "base/proto.h"
@@ -80,14 +80,8 @@ START_TEST(invalid_values_are_refused)
 }
 END_TEST
 
-START_TEST(they_wait_for_protocol_24)
+START_TEST(block_is_stored_beside_exclusive)
 {
-	s->env.protocol = feature_protocol(FEATURE_PERMISSIONS) - 1;
-	sample_refuse(s, "vxedit -g data set user=oracle vol", MSG_PROTOCOL_LOW, "needs 24");
-	sample_refuse(s, "vxassist -g data make new 1m mode=660", MSG_PROTOCOL_LOW, "needs 24");
-	sample_refuse(s, "vxvol -g data set exclusive=on block=on vol", MSG_USAGE, "protocol 24");
-	sample_do(s, "vxedit -g data set comment=old vol");
-	s->env.protocol = feature_protocol(FEATURE_PERMISSIONS);
 	sample_do(s, "vxvol -g data set exclusive=on block=on vol");
 	ck_assert(sample_vol(s, "vol")->exclusive && sample_vol(s, "vol")->block);
 }
@@ -103,7 +97,7 @@ int main(void)
 	tcase_add_test(all, set_changes_only_what_is_named);
 	tcase_add_test(all, vxiod_is_sent_the_volume);
 	tcase_add_loop_test(all, invalid_values_are_refused, 0, VX_COUNT_OF(invalid));
-	tcase_add_test(all, they_wait_for_protocol_24);
+	tcase_add_test(all, block_is_stored_beside_exclusive);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);
 }

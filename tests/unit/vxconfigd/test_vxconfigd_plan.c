@@ -85,16 +85,17 @@ START_TEST(init_names_disks_and_copies)
 {
 	struct sample *other = sample_create(8);
 
+	other->disk[0].device = (char *)"pci:0"; /* This is no valid name of a disk. */
 	other->disk[3].path = (char *)"/dev/disk/by-id/three";
 	sample_do(other,
-		  "vxdg init data dev0 /dev/disk/by-id/three data01x=dev1 dev2 dev4 dev5 dev6");
+		  "vxdg init data pci:0 /dev/disk/by-id/three data01x=dev1 dev2 dev4 dev5 dev6");
 	ck_assert(!other->config->dg->shared);
 	ck_assert_str_eq(other->config->dg->host, "host-a");
 	ck_assert_str_eq(other->config->dm[0]->name, "data01");
-	ck_assert_str_eq(other->config->dm[1]->name, "data02");
+	ck_assert_str_eq(other->config->dm[1]->name, "dev3");
 	ck_assert_str_eq(other->config->dm[1]->device, "dev3");
 	ck_assert_str_eq(other->config->dm[2]->name, "data01x");
-	ck_assert_str_eq(other->config->dm[3]->name, "data03");
+	ck_assert_str_eq(other->config->dm[3]->name, "dev2");
 	ck_assert(other->config->dm[4]->nconfig);
 	ck_assert(!other->config->dm[5]->nconfig); /* five copies are enough */
 	sample_free(other);
@@ -106,9 +107,9 @@ START_TEST(init_names_disks_and_copies)
 	sample_do(other, "vxdg -g data adddisk dev4"); /* two were wanted: two they stay */
 	ck_assert(!other->config->dm[4]->nconfig);
 	ck_assert_uint_eq(other->plan->need_disk_count, 1); /* reachable it must be nevertheless */
-	sample_do(other, "vxdg -g data rmdisk data01"); /* and another takes over */
-	ck_assert(config_dm(other->config, "data02")->nconfig &&
-		  config_dm(other->config, "data03")->nconfig);
+	sample_do(other, "vxdg -g data rmdisk dev0"); /* and another takes over */
+	ck_assert(config_dm(other->config, "dev1")->nconfig &&
+		  config_dm(other->config, "dev2")->nconfig);
 	ck_assert_uint_eq(other->plan->need_disk_count, 1);
 	ck_assert_str_eq(other->plan->need_disk[0], "id-0002");
 	sample_free(other);
@@ -117,7 +118,7 @@ START_TEST(init_names_disks_and_copies)
 	sample_do(other, "vxdg init data dev0 dev1 dev2 dev3 dev4 dev5 nconfig=all");
 	ck_assert(other->config->dm[5]->nconfig);
 	sample_do(other, "vxdg -g data adddisk dev6");
-	ck_assert(config_dm(other->config, "data07")->nconfig);
+	ck_assert(config_dm(other->config, "dev6")->nconfig);
 	sample_free(other);
 }
 END_TEST
@@ -126,11 +127,11 @@ START_TEST(disks_come_and_go)
 {
 	sample_do(s, "vxdg -g data adddisk dev3 d5=dev4");
 	ck_assert_uint_eq(s->config->n_dm, 5);
-	ck_assert_ptr_nonnull(config_dm(s->config, "data01"));
+	ck_assert_ptr_nonnull(config_dm(s->config, "dev3"));
 	ck_assert_uint_eq(s->plan->label_disk_count, 2);
 	ck_assert_uint_eq(s->plan->need_disk_count, 2);
 	sample_refuse(s, "vxdg -g data adddisk dev4", MSG_DISK_IN_USE, "dev4");
-	sample_do(s, "vxdg -g data rmdisk d5 data01");
+	sample_do(s, "vxdg -g data rmdisk d5 dev3");
 	ck_assert_uint_eq(s->config->n_dm, 3);
 	ck_assert(s->plan->label_clear);
 	ck_assert_str_eq(s->plan->label_disk[0], "id-0004");

@@ -167,19 +167,15 @@ START_TEST(a_detach_by_command_outlasts_a_failure_of_the_disk)
 }
 END_TEST
 
-START_TEST(a_detach_under_protocol_23_is_never_undone)
+START_TEST(a_detach_by_release_0_1_0_is_never_undone)
 {
 	struct plan *plan;
 
 	ck_assert(!detaches_need_marks(s->config));
 	s->config->dg->marks_detaches = false;
-	s->env.protocol = 23;
 	sample_do(s, "vxplex -g data det vol-02");
-	ck_assert(!sample_plex(s, "vol-02")->detached_by_command);
+	sample_plex(s, "vol-02")->detached_by_command = false; /* as release 0.1.0 stored it */
 	d2_fails();
-	ck_assert(!reattaches("vol-02"));
-	sample_refuse(s, "vxreattach reattach -g data", 1232, "vxdctl upgrade");
-	s->env.protocol = 24;
 	ck_assert(!reattaches("vol-02"));
 	sample_apply_planned(s, plan_mark_detaches(s->config, &plan), &plan);
 	ck_assert(!reattaches("vol-02"));
@@ -243,7 +239,7 @@ int main(void)
 	tcase_add_test(all, commands_use_the_proof_unless_told_not_to);
 	tcase_add_test(all, a_proof_of_an_earlier_failure_is_not_recorded);
 	tcase_add_test(all, a_detach_by_command_outlasts_a_failure_of_the_disk);
-	tcase_add_test(all, a_detach_under_protocol_23_is_never_undone);
+	tcase_add_test(all, a_detach_by_release_0_1_0_is_never_undone);
 	tcase_add_test(all, the_mirrors_that_vxmend_passed_over_are_kept);
 	tcase_add_test(all, a_reattach_needs_the_disks_and_a_source);
 	tcase_add_test(all, redundancy_follows_the_mirrors_and_logs);

@@ -116,8 +116,6 @@ START_TEST(nothing_changes_unless_the_last_step_fits)
 	sample_refuse(s, "vxassist -g data relayout v nmirror=3 ncol=2", MSG_ATTR_INVALID, "stays");
 	sample_refuse(s, "vxassist -g data convert v layout=stripe-mirror", MSG_RELAYOUT_COPIES,
 		      "needs a copy");
-	s->env.protocol = 24;
-	sample_refuse(s, "vxassist -g data relayout v ncol=2", MSG_SPACE_PROTOCOL, "relayout");
 }
 END_TEST
 

@@ -20,9 +20,6 @@ START_TEST(reminor_numbers_idle_volumes)
 	ck_assert_uint_eq(sample_vol(s, "two")->minor, 45001);
 	sample_refuse(s, "vxdg -g data reminor 65001", MSG_ATTR_INVALID, "65000");
 	sample_refuse(s, "vxdg -g data reminor 1k", MSG_ATTR_INVALID, "65000");
-	s->env.protocol = feature_protocol(FEATURE_REMINOR) - 1;
-	sample_refuse(s, "vxdg -g data reminor 1000", MSG_BUILD_PROTOCOL, "vxdctl upgrade");
-	s->env.protocol = VX_PROTOCOL_MAX;
 	sample_do(s, "vxassist -g data mirror one");
 	sample_refuse(s, "vxdg -g data reminor 1000", MSG_REMINOR_BUSY, "volume one");
 	sample_free(s);

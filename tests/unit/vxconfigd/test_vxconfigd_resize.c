@@ -100,7 +100,7 @@ START_TEST(regions_become_longer)
 		s->disk[i].pub_len = config_dm(s->config, "d1")->pub_len;
 		s->config->dm[i]->pub_len = UINT64_C(1) << 32;
 	}
-	s->env.protocol = feature_protocol(FEATURE_CHANGE_MAPS) - 1;
+	s->has_old_logs = true;
 	sample_do(s, "vxassist -g data make v 4g layout=mirror logtype=drl");
 	region = sample_vol(s, "v")->region_len;
 	ck_assert_uint_eq(drl_region_count(sample_vol(s, "v")->len, region), 16384);

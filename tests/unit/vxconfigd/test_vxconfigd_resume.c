@@ -89,11 +89,11 @@ END_TEST
 
 START_TEST(a_forced_view_or_an_older_release_ends_a_point)
 {
-	maps_carry(s->config, 0x200, VX_PROTOCOL_MAX, true);
+	maps_carry(s->config, 0x200, true);
 	since_carry(s->config, 0x200, false);
 	ck_assert_uint_eq(filled(), POINT);
 	if (_i == 0) {
-		maps_carry(s->config, 0x300, VX_PROTOCOL_MAX, false);
+		maps_carry(s->config, 0x300, false);
 	}
 	since_carry(s->config, 0x300, false);
 	ck_assert_uint_eq(filled(), 0);

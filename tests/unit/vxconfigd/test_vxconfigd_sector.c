@@ -51,12 +51,11 @@ END_TEST
 
 START_TEST(smaller_sectors_change_nothing)
 {
-	s->env.protocol = feature_protocol(FEATURE_SECTOR_SIZE) - 1;
 	sample_do(s, "vxassist -g data make old 10m layout=mirror init=active k1 d1");
 	sample_do(s, "vxassist -g data make small 10m d2");
-	ck_assert_uint_eq(sample_vol(s, "old")->sector_bytes, 0);
+	sample_vol(s, "old")->sector_bytes = sample_vol(s, "small")->sector_bytes =
+		0; /* as release 0.1.0 stored them */
 	refused("vxassist -g data mirror small k2");
-	s->env.protocol = feature_protocol(FEATURE_SECTOR_SIZE);
 	sample_do(s, "vxassist -g data remove mirror old !k1");
 	ck_assert_uint_eq(sample_vol(s, "old")->sector_bytes, 4096);
 	sample_do(s, "vxassist -g data mirror old k2");

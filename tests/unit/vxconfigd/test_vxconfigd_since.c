@@ -11,7 +11,7 @@ static struct sample *s;
 static void setup(void)
 {
 	s = sample_create(8);
-	s->env.protocol = feature_protocol(FEATURE_CHANGE_MAPS) - 1; /* test_vxconfigd_maps.c has the logs with maps */
+	s->has_old_logs = true; /* test_vxconfigd_maps.c has the logs with maps */
 	sample_do(s, "vxdg -s init data d1=dev0 d2=dev1 d3=dev2 d4=dev3 d5=dev4");
 	sample_do(s, "vxassist -g data make v 10m layout=mirror nmirror=3 nlog=2");
 }

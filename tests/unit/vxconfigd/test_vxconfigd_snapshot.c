@@ -109,10 +109,30 @@ START_TEST(one_transaction_splits_all_origins)
 END_TEST
 
 /* V85 */
+/* These are the steps of vxsnap refresh. */
+START_TEST(a_refresh_keeps_the_settings)
+{
+	take();
+	sample_do(s, "vxedit -g data set comment=mine user=dba group=staff mode=0640 snap");
+	sample_do(s, "vxvol -g data set exclusive=on snap");
+	s->refreshes = true;
+	sample_do(s, "vxsnap -g data reattach snap source=v");
+	synced("v");
+	sample_do(s, "vxsnap -g data make source=v/newvol=snap/plex=v-04");
+
+	const Vx__Vol *vol = sample_vol(s, "snap");
+
+	ck_assert_str_eq(vol->comment, "mine");
+	ck_assert_str_eq(vol->user, "dba");
+	ck_assert_str_eq(vol->group, "staff");
+	ck_assert(vol->mode == 0640 && vol->exclusive);
+}
+END_TEST
+
 START_TEST(a_snapback_copies_the_changes)
 {
 	take();
-	maps_carry(s->config, s->config->epoch + 1, s->env.protocol, true);
+	maps_carry(s->config, s->config->epoch + 1, true);
 	since_carry(s->config, s->config->epoch + 1, false);
 	sample_do(s, "vxvol -g data stop v snap");
 	sample_do(s, "vxvol -g data start v snap");
@@ -244,8 +264,6 @@ START_TEST(what_cannot_be_done_is_refused)
 	sample_refuse(s, "vxassist -g data snapback snap", MSG_SNAP_SHORT, "growto snap");
 	sample_do(s, "vxassist -g data make deep 16m layout=stripe-mirror ncol=2");
 	sample_refuse(s, "vxassist -g data snapstart deep", MSG_SNAP_LAYERED, "deep");
-	s->env.protocol = feature_protocol(FEATURE_SNAPSHOTS) - 1;
-	sample_refuse(s, "vxassist -g data snapstart v", MSG_PROTOCOL_LOW, "vxdctl upgrade");
 	sample_vol(s, "snap")->snapshot_of = sample_vol(s, "snap")->rid;
 	ck_assert_int_ne(config_check(s->config, reason), 0);
 }
@@ -300,6 +318,7 @@ int main(void)
 	tcase_add_checked_fixture(tcase, setup, teardown);
 	tcase_add_loop_test(tcase, one_transaction_splits_all_origins, 0, 2);
 	tcase_add_test(tcase, a_snapback_copies_the_changes);
+	tcase_add_test(tcase, a_refresh_keeps_the_settings);
 	tcase_add_loop_test(tcase, a_doubt_costs_a_full_copy, 0, VX_COUNT_OF(doubts));
 	tcase_add_loop_test(tcase, a_restore_copies_from_the_snapshot, 0, 2);
 	tcase_add_loop_test(tcase, a_snapshot_becomes_an_ordinary_volume, 0, 3);

@@ -254,19 +254,6 @@ START_TEST(only_a_plex_that_was_never_used_shrinks_without_force)
 }
 END_TEST
 
-START_TEST(an_older_protocol_keeps_the_exit_codes)
-{
-	sample_do(s, "vxvol -g data stop w");
-	s->env.protocol = feature_protocol(FEATURE_STOPPED_REPAIRS) - 1;
-	ck_assert_int_ne(make("vol e"), 0);
-	sample_refuse(s, "vxplex -g data att w old1", MSG_SPACE_PROTOCOL, "vxdctl upgrade");
-	ck_assert_int_eq(s->exit_code, 26);
-	sample_refuse(s, "vxvol -g data -f setlen len=1m w", MSG_SPACE_PROTOCOL, "is not started");
-	sample_refuse(s, "vxplex -g data -f dis w-01", MSG_SPACE_PROTOCOL, "last up-to-date");
-	ck_assert_int_eq(s->exit_code, 18);
-}
-END_TEST
-
 /* D55: an older release has imported the group without -t, and has left the field. */
 START_TEST(a_name_is_temporary_only_during_a_temporary_import)
 {
@@ -317,7 +304,6 @@ int main(void)
 	tcase_add_test(all, a_volume_on_which_others_depend_keeps_its_last_plex);
 	tcase_add_test(all, the_length_stays_within_the_plexes);
 	tcase_add_test(all, only_a_plex_that_was_never_used_shrinks_without_force);
-	tcase_add_test(all, an_older_protocol_keeps_the_exit_codes);
 	tcase_add_test(all, a_name_is_temporary_only_during_a_temporary_import);
 	suite_add_tcase(suite, all);
 	return suite_run(suite);

@@ -13,6 +13,8 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "base/format/drl_size.h"
+#include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/api/feature.h"
 #include "vxconfigd/api/verb.h"
 #include "vxconfigd/plan/allocation/allocate.h"
@@ -29,6 +31,8 @@ struct sample {
 	char disk_text[SAMPLE_DISKS_MAX][2][32]; /* device, diskid */
 	struct plan_env env;
 	Vx__Config *config; /* NULL: no group yet */
+	bool refreshes; /* The requests are steps of vxsnap refresh. */
+	bool has_old_logs; /* New logs are stored as release 0.2.0 did, without change maps. */
 	struct plan *plan; /* of the last command that was planned */
 	/* of the last command */
 	char text[8 * VX_REASON_MAX];
@@ -327,6 +331,36 @@ static inline void sample_apply_planned(struct sample *s, int error, struct plan
 	plan_free(*plan);
 }
 
+/* Makes the plan store its new logs short and without change maps. */
+static inline void sample_make_logs_old(const Vx__Config *before, struct plan *plan)
+{
+	Vx__Config *after = proto_clone(before);
+	char reason[VX_REASON_MAX];
+
+	ck_assert_msg(config_apply(after, plan->delta, reason) == 0, "%s", reason);
+	for_each_volume (vol, after) {
+		if (vol->maps == 0) {
+			continue;
+		}
+		maps_end(vol);
+		vol->grain_len = 0;
+		vol->region_len = drl_region_len(vol->len);
+		vol->since = vol->snapshot_since;
+		vol->since_epoch = vol->since != 0 ? after->epoch : 0;
+		for (size_t i = 0; i < after->n_sd; i++) {
+			Vx__Plex *log = config_plex_rid(after, after->sd[i]->plex_rid);
+
+			if (log != NULL && log->is_log && log->vol_rid == vol->rid) {
+				log->len = after->sd[i]->len = allocate_align_up(drl_log_len(vol->len, vol->region_len));
+			}
+		}
+	}
+	after->dg->maps_epoch = after->dg->maps_first = 0;
+	proto_free(plan->delta);
+	plan->delta = config_diff(before, after);
+	proto_free(after);
+}
+
 /* Plans a command line without applying it; s->plan is its plan if 0 is returned. */
 static inline int sample_plan(struct sample *s, const char *line)
 {
@@ -340,9 +374,13 @@ static inline int sample_plan(struct sample *s, const char *line)
 	sample_split(words, line);
 	words->request.txid.data = (uint8_t *)(uintptr_t)"0123456789abcdef";
 	words->request.txid.len = 16;
+	words->request.refreshes = s->refreshes;
 	plan_free(s->plan);
 	s->plan = NULL;
 	error = plan_make(s->config, &words->request, &s->env, &s->plan, reply);
+	if (error == 0 && s->has_old_logs && s->plan->delta != NULL) {
+		sample_make_logs_old(s->config, s->plan);
+	}
 	s->text[0] = '\0';
 	snprintf(s->last_line, sizeof(s->last_line), "%s", reply->n_line > 0 ? reply->line[reply->n_line - 1] : "");
 	s->exit_code = reply->exit_code;

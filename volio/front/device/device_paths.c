@@ -2,26 +2,36 @@
 /* Where the devices of a volume are (V69). */
 #include "volio/front/device/device_paths.h"
 
+#include <errno.h>
+#include <limits.h>
 #include <stdio.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/paths.h"
-#include "volio/volume/iod.h"
 
-bool device_path(const struct iod *iod, enum device_path which, const char *group,
-		 const char *volume, char *out, size_t size)
+void device_path(enum device_path which, const char *group, const char *volume, char *out,
+		 size_t size)
 {
-	static const char *const directories[][2] = {
-		[DEVICE_PATH_FILE] = { "dsk", "rdsk" },
-		[DEVICE_PATH_FILE_LINK] = { "rdsk", NULL },
-		[DEVICE_PATH_BLOCK_ALWAYS] = { NULL, "dsk" },
-		[DEVICE_PATH_BLOCK_ON] = { "blk", "blk" },
-		[DEVICE_PATH_ANCHOR] = { ".block", ".block" },
+	static const char *const directories[] = {
+		[DEVICE_PATH_FILE] = "rdsk",
+		[DEVICE_PATH_BLOCK] = "dsk",
+		[DEVICE_PATH_ANCHOR] = ".block",
 	};
-	const char *directory = directories[which][iod->dsk_is_block];
 
-	out[0] = '\0';
-	if (directory != NULL) {
-		snprintf(out, size, "%s/%s/%s/%s", path_device_dir(), directory, group, volume);
+	snprintf(out, size, "%s/%s/%s/%s", path_device_dir(), directories[which], group, volume);
+}
+
+int device_paths_link_blk(void)
+{
+	char path[PATH_MAX];
+	struct stat status;
+
+	snprintf(path, sizeof(path), "%s/blk", path_device_dir());
+	if (lstat(path, &status) == 0 && S_ISLNK(status.st_mode)) {
+		return 0;
 	}
-	return directory != NULL;
+	(void)mkdir(path_device_dir(), 0755);
+	(void)rmdir(path);
+	return symlink("dsk", path) == 0 ? 0 : -errno;
 }

@@ -20,10 +20,6 @@ int place_check(const char *root, const char *path, char *out_reason);
 int place_make(const char *root, const char *path, char *out_reason);
 /* Is the way free for the node of a loop device? make: makes the folders. */
 int place_check_loop(const char *root, const char *path, bool make, char *out_reason);
-/* Makes path a link to the file of the same volume in dsk/, unless it is one. */
-int place_link(const char *root, const char *path, char *out_reason);
-/* Removes such a link, and its directory if that is empty then. */
-void place_unlink(const char *root, const char *path);
 /* Takes the socket or node away again, and its folder when it was the last. */
 void place_remove(const char *path);
 /* If path is a mount whose server is dead: removes both. 1: it was, 0: it was not, or -errno. */

@@ -374,7 +374,7 @@ void loopdev_settle(void)
 	char pattern[PATH_MAX];
 	glob_t found;
 
-	snprintf(pattern, sizeof(pattern), "%s/{.block,blk}/*/{,.}[!.]*", path_device_dir()); /* blk: of 0.1.0 */
+	snprintf(pattern, sizeof(pattern), "%s/.block/*/{,.}[!.]*", path_device_dir());
 	if (glob(pattern, GLOB_BRACE | GLOB_NOSORT, NULL, &found) == 0) {
 		for (size_t i = 0; i < found.gl_pathc; i++) {
 			loopdev_settle_one(found.gl_pathv[i]);

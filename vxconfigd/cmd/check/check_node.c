@@ -53,11 +53,10 @@ static void check_kernel(struct check *check)
 	}
 	check_else_ok(check, "kernel.fuse", "FUSE is available.");
 	if (!fact_is(kernel, "loop", "")) {
-		check_add(
-			check, CHECK_WARNING, "kernel.loop",
-			"/dev/loop-control cannot be opened (%s), so volumes with block=on get no "
-			"block devices.",
-			fact_text(kernel, "loop"));
+		check_add(check, CHECK_WARNING, "kernel.loop",
+			  "/dev/loop-control cannot be opened (%s), so volumes get no "
+			  "block devices.",
+			  fact_text(kernel, "loop"));
 		check_remedy(check, "Run modprobe loop, and list loop in /etc/modules-load.d.");
 	}
 	check_else_ok(check, "kernel.loop", "Loop devices are available.");

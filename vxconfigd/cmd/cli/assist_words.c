@@ -179,20 +179,15 @@ static const struct verb *row_find(const struct tool *tool, const char *name)
 	return &none;
 }
 
-/* A DCO needs no mirror. A master before release 0.4.0 knows only "drl", so a mirrored volume gets
- * that word. */
+/* A DCO needs no mirror. */
 static const char *log_type_of(const struct scan *scan)
 {
-	bool has_dco = false, has_mirrors = false;
-
 	for (size_t i = 0; i < scan->word_count; i++) {
-		has_dco |= text_list_has(WORDS_FOR_A_DCO, scan->word[i]);
-		has_mirrors |= strchr(scan->word[i], '=') != NULL &&
-			       strstr(scan->word[i], "mir") != NULL &&
-			       strstr(scan->word[i], "dcomir") == NULL &&
-			       strstr(scan->word[i], "nomir") == NULL;
+		if (text_list_has(WORDS_FOR_A_DCO, scan->word[i])) {
+			return "dco";
+		}
 	}
-	return has_dco && !has_mirrors ? "dco" : "drl";
+	return "drl";
 }
 
 static void line_translate(struct translation *line, const struct tool *tool,

@@ -12,7 +12,6 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "vxconfigd/cmd/cli/command_scan.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/suggest.h"
@@ -304,7 +303,7 @@ static void command_take_caller(Vx__Request *request, int argc, char **argv)
 		used += length > 0 ? (size_t)length : 0;
 	}
 	request->command_line = line;
-	request->compat = compat_level();
+	request->compat = 2; /* A master of release 0.5.0 would take 0 for its level 1. */
 	request->uid = getuid();
 	request->pid = (uint32_t)getpid();
 	request->txid.data = heap_zero(1, ID_BYTES);

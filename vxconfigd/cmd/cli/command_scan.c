@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 
@@ -38,12 +37,6 @@ static const struct tool_option *scan_by_name(const struct tool_option *option, 
 
 static const struct tool_option *scan_by_letter(const struct tool *tool, char letter)
 {
-	const char key[] = { letter, '=', '\0' };
-	const char *pair = tool->vxvm_letters != NULL && compat_is_vxvm() ? strstr(tool->vxvm_letters, key) : NULL;
-
-	if (pair != NULL) {
-		return scan_by_name(tool->option, pair + 2, strcspn(pair + 2, " "));
-	}
 	for (const struct tool_option *option = tool->option; option->name != NULL; option++) {
 		if (option->letter == letter) {
 			return option;

@@ -152,7 +152,7 @@ const Vx__Config *default_group_config(const Vx__Reply *groups, const char *name
 	return NULL;
 }
 
-/* With compat = 1 a group may itself have the name defaultdg, and then keeps it. */
+/* A group of an earlier release may itself have the name defaultdg, and then keeps it. */
 int default_group_expand(const struct client *client, const char *tool, char **name)
 {
 	char group[DEFAULT_GROUP_SIZE] = "";

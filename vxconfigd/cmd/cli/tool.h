@@ -42,8 +42,6 @@ struct tool {
 	bool verbless;			  /* the only verb is not typed */
 	const struct tool_example *example; /* ends with an entry without a line */
 	const char *see_also;
-	/* Letters that mean another option with compat = 2, each with its long name: "v=volume n=names". */
-	const char *vxvm_letters;
 	bool has_synonyms; /* tool_main() translates the spellings of VxVM (assist_words.h) */
 };
 

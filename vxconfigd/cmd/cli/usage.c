@@ -6,7 +6,6 @@
 
 #include "base/limits.h"
 #include "vxconfigd/cmd/cli/command_scan.h"
-#include "vxconfigd/cmd/cli/compat.h"
 
 #define USAGE_INDENT 32 /* column of the explanations */
 #define USAGE_WIDTH 100
@@ -56,45 +55,7 @@ static void usage_verbs(const struct tool *tool, FILE *out)
 	}
 }
 
-/* Returns the letter that means the option at one level, or 0. letters is vxvm_letters, or NULL for level 1. */
-static char usage_letter(const char *letters, const struct tool_option *option)
-{
-	char letter = option->letter;
-
-	while (letters != NULL && *letters != '\0') {
-		size_t length = strcspn(letters, " ");
-
-		if (length == strlen(option->name) + 2 && strncmp(letters + 2, option->name, length - 2) == 0) {
-			return letters[0];
-		}
-		letter = letters[0] == letter ? '\0' : letter;
-		letters += length + strspn(letters + length, " ");
-	}
-	return letter;
-}
-
-/* The letters that mean something else at the level which this node does not have. */
-static void usage_other_level(const struct tool *tool, FILE *out)
-{
-	const char *here = compat_is_vxvm() ? tool->vxvm_letters : NULL;
-	const char *there = compat_is_vxvm() ? NULL : tool->vxvm_letters;
-	bool first = true;
-
-	for (const struct tool_option *option = tool->option; option->name != NULL; option++) {
-		char letter = usage_letter(there, option);
-
-		if (letter == '\0' || letter == usage_letter(here, option)) {
-			continue;
-		}
-		if (first) {
-			fprintf(out, "\nOn a node with compat = %d:\n", compat_is_vxvm() ? 1 : 2);
-		}
-		first = false;
-		fprintf(out, "  -%c, --%s\n", letter, option->name);
-	}
-}
-
-static void usage_options(const struct tool_option *option, const char *letters, FILE *out)
+static void usage_options(const struct tool_option *option, FILE *out)
 {
 	char left[256];
 
@@ -103,7 +64,7 @@ static void usage_options(const struct tool_option *option, const char *letters,
 			continue;
 		}
 
-		const char letter[] = { '-', usage_letter(letters, option), ',', ' ', '\0' };
+		const char letter[] = { '-', option->letter, ',', ' ', '\0' };
 
 		snprintf(left, sizeof(left), "%s--%s%s%s", letter[1] != '\0' ? letter : "    ",
 			 option->name, option->argument != NULL ? " " : "",
@@ -129,9 +90,8 @@ void usage_print(const struct tool *tool, FILE *out)
 		usage_verbs(tool, out);
 	}
 	fprintf(out, "\nOptions:\n");
-	usage_options(tool->option, compat_is_vxvm() ? tool->vxvm_letters : NULL, out);
-	usage_options(scan_common_options, NULL, out);
-	usage_other_level(tool, out);
+	usage_options(tool->option, out);
+	usage_options(scan_common_options, out);
 	fprintf(out, "\nExamples:\n");
 	for (const struct tool_example *example = tool->example; example->line != NULL; example++) {
 		fprintf(out, "  # %s\n  %s\n", example->what, example->line);

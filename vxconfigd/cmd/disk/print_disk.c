@@ -5,7 +5,6 @@
 #include <inttypes.h>
 
 #include "base/limits.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/disk/print_disk_vxvm.h"
@@ -58,32 +57,6 @@ size_t print_disk_sort(const Vx__Reply *reply, const struct disk_choice *choice,
 	return count;
 }
 
-void print_disk_list(const Vx__Reply *reply, const struct disk_choice *choice, bool header,
-		     FILE *out)
-{
-	static const struct table_column column[] = {
-		{ 12, false }, { 15, false }, { 12, false }, { 12, false }, { 6, false }
-	};
-	struct table *table = table_new(column, VX_COUNT_OF(column));
-	const Vx__DiskInfo **disk;
-	size_t count = print_disk_sort(reply, choice, &disk);
-
-	if (header) {
-		table_words(table, "DEVICE TYPE DISK GROUP STATUS");
-	}
-	for (size_t i = 0; i < count; i++) {
-		table_cell(table, "%s", disk[i]->device);
-		table_cell(table, "%s", disk[i]->type);
-		table_cell(table, "%s", disk[i]->disk);
-		table_cell(table, "%s", disk[i]->group);
-		table_cell(table, "%s%s%s", disk[i]->status, disk[i]->failing ? " failing" : "",
-			   print_policy_words(disk[i]->spare, disk[i]->nohotuse, disk[i]->reserve));
-		table_end_row(table);
-	}
-	table_print(table, out);
-	free(disk);
-}
-
 void print_disk_list_json(const Vx__Reply *reply, const struct disk_choice *choice, FILE *out)
 {
 	struct json_object *root = json_object_new_object();
@@ -101,26 +74,20 @@ void print_disk_list_json(const Vx__Reply *reply, const struct disk_choice *choi
 	free(disk);
 }
 
-static const char *print_disk_none(void)
-{
-	return compat_is_vxvm() ? "" : "-";
-}
-
 /* "name=d1 id=..." */
 static void print_disk_pair(const char *title, const char *name, const char *id, FILE *out)
 {
-	fprintf(out, "%-10s name=%s id=%s\n", title, name[0] != '\0' ? name : print_disk_none(),
-		id[0] != '\0' ? id : print_disk_none());
+	fprintf(out, "%-10s name=%s id=%s\n", title, name, id);
 }
 
 static void print_disk_detail(const Vx__DiskInfo *disk, FILE *out)
 {
 	fprintf(out, "Device:    %s\n", disk->device[0] != '\0' ? disk->device : "-");
-	fprintf(out, "type:      %s\n", disk->type[0] == '\0' ? "-" : compat_is_vxvm() ? "auto" : disk->type);
+	fprintf(out, "type:      %s\n", disk->type[0] == '\0' ? "-" : "auto");
 	if (disk->cluster[0] != '\0') {
 		fprintf(out, "clusterid: %s\n", disk->cluster);
 	}
-	fprintf(out, "hostid:    %s\n", disk->host[0] != '\0' ? disk->host : print_disk_none());
+	fprintf(out, "hostid:    %s\n", disk->host);
 	print_disk_pair("disk:", disk->disk, disk->diskid, out);
 	if (disk->diskid[0] != '\0' || disk->group[0] != '\0') { /* OpenSVC takes this line to mean that the disk is set up. */
 		print_disk_pair("group:", disk->group, disk->dgid, out);
@@ -128,11 +95,7 @@ static void print_disk_detail(const Vx__DiskInfo *disk, FILE *out)
 	fprintf(out, "flags:     %s%s%s\n", disk->status[0] != '\0' ? disk->status : "-", disk->failing ? " failing" : "",
 		print_policy_words(disk->spare, disk->nohotuse, disk->reserve));
 	fprintf(out, "pubpaths:  block=%s\n", disk->path[0] != '\0' ? disk->path : "-");
-	if (compat_is_vxvm()) {
-		fprintf(out, "info:      format=%s,len=%" PRIu64 "\n", disk->type, disk->len);
-	} else {
-		fprintf(out, "info:      len=%" PRIu64 "\n", disk->len);
-	}
+	fprintf(out, "info:      format=%s,len=%" PRIu64 "\n", disk->type, disk->len);
 	if (disk->priv_len > 0) {
 		fprintf(out, "public:    offset=%" PRIu64 " len=%" PRIu64 "\n", disk->pub_offset,
 			disk->pub_len);
@@ -149,9 +112,7 @@ static void print_disk_detail(const Vx__DiskInfo *disk, FILE *out)
 		fprintf(out, "unused:    %s\n", disk->reason);
 	}
 	print_reservation(disk->reservation, out);
-	if (compat_is_vxvm()) {
-		print_disk_vxvm_multipathing(disk, out);
-	}
+	print_disk_vxvm_multipathing(disk, out);
 }
 
 void print_disk_details(const Vx__Reply *reply, const struct disk_choice *choice, FILE *out)

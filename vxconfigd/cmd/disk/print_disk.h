@@ -14,9 +14,6 @@ struct disk_choice {
 	size_t name_count;
 };
 
-/* DEVICE TYPE DISK GROUP STATUS, by device; at the end the disks that failed. */
-void print_disk_list(const Vx__Reply *reply, const struct disk_choice *choice, bool header,
-		     FILE *out);
 void print_disk_list_json(const Vx__Reply *reply, const struct disk_choice *choice, FILE *out);
 /* All about the chosen disks. */
 void print_disk_details(const Vx__Reply *reply, const struct disk_choice *choice, FILE *out);

@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include "base/limits.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/disk/print_disk_vxvm.h"
 #include "vxconfigd/cmd/disk/disk_setup.h"
@@ -25,7 +24,7 @@ static const struct tool_option vxdisk_options[] = {
 	{ 'e', "native", NULL, OPTION_LOCAL, "list: add the kernel's name of each device" },
 	{ 's', "summary", NULL, OPTION_LOCAL, "list: the ids and the owner of each disk" },
 	{ 'p', "properties", NULL, OPTION_LOCAL, "list: vendor, product and size of each disk" },
-	{ 0, "nodes", NULL, OPTION_LOCAL, "path: the paths of all nodes, as with compat = 1" },
+	{ 0, "nodes", NULL, OPTION_LOCAL, "path: the paths of all nodes" },
 	OPTION_ROW_DRY_RUN('n'),
 	OPTION_ROW_QUIET,
 	OPTION_ROW_JSON,
@@ -99,12 +98,10 @@ static int vxdisk_show_list(const struct command *command, const Vx__Reply *repl
 		print_disk_vxvm_properties(reply, &choice, out);
 	} else if (request->n_operand > 0 && !command_has(command, "native")) {
 		print_disk_details(reply, &choice, out);
-	} else if (compat_is_vxvm() || command_has(command, "native") || command_has(command, "option")) {
+	} else {
 		const struct disk_list_form form = { !command_has(command, "quiet"), command_has(command, "native") };
 
 		print_disk_vxvm_list(reply, &choice, &form, out);
-	} else {
-		print_disk_list(reply, &choice, !command_has(command, "quiet"), out);
 	}
 	return exit_code;
 }
@@ -121,7 +118,7 @@ static int vxdisk_show_path(const struct command *command, const Vx__Reply *repl
 	tool_warn_silent(command, reply, err);
 	if (command_has(command, "json")) {
 		print_path_json(row, count, out);
-	} else if (compat_is_vxvm() && !command_has(command, "nodes")) {
+	} else if (!command_has(command, "nodes")) {
 		print_disk_vxvm_paths(reply, &choice, !command_has(command, "quiet"), out);
 	} else {
 		print_path_list(row, count, !command_has(command, "quiet"), out);

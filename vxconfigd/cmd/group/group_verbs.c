@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/proto.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
 #include "vxconfigd/cmd/cli/requests.h"
@@ -39,7 +38,7 @@ static int refuse_unsupported(const struct command *command, FILE *err)
 			return complain(err, TOOL, SAY_GROUP_NO_CLONE_TAG, request->flag[i] + 2);
 		}
 	}
-	if (new_name != NULL && compat_is_vxvm() && default_group_is_reserved(new_name)) {
+	if (new_name != NULL && default_group_is_reserved(new_name)) {
 		return complain(err, TOOL, SAY_GROUP_RESERVED, new_name);
 	}
 	return refuse_version(command, err);

@@ -4,7 +4,6 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/disk/device_names.h"
 #include "vxconfigd/cmd/disk/flush.h"
@@ -209,7 +208,7 @@ int vxdg_run(const struct tool_io *io, int argc, char **argv)
 	    !command_has(command, "shared")) {
 		vxdg_note_private(io, command);
 	}
-	if (exit_code == vx_exit_code(-VX_E_NOGROUP) && command_is(command, VERB_vxdg_destroy) && compat_is_vxvm()) {
+	if (exit_code == vx_exit_code(-VX_E_NOGROUP) && command_is(command, VERB_vxdg_destroy)) {
 		exit_code = vx_exit_code(-VX_E_NOTFOUND);
 	}
 	if (reply != NULL) {

@@ -7,7 +7,6 @@
 
 #include "base/id.h"
 #include "vxconfigd/api/request.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/operation/interrupt_message.h"
@@ -293,14 +292,10 @@ int operation_run(const struct tool_io *io, const Vx__Request *request, bool wai
 	}
 }
 
-/* With compat = 1, only moves and the snapshot verbs wait. */
 bool command_waits(const struct command *command)
 {
-	enum verb_awaits awaits = command_verb(command)->awaits;
-
-	return awaits != AWAITS_NOTHING && command_changes(command) &&
-	       !command_is_background(command) &&
-	       (compat_is_vxvm() || awaits == AWAITS_MOVES || awaits_snapshots(awaits));
+	return command_verb(command)->awaits != AWAITS_NOTHING && command_changes(command) &&
+	       !command_is_background(command);
 }
 
 int operation_command(const struct tool_io *io, const struct command *command)

@@ -10,7 +10,7 @@
 
 /* Sends the command, prints the reply, and waits if command_waits(). Does not free the command. */
 int operation_command(const struct tool_io *io, const struct command *command);
-/* Returns true if the verb waits at this compatibility level, and the command has no -b. */
+/* Returns true if the verb waits, and the command has no -b. */
 bool command_waits(const struct command *command);
 
 /* The same for any request. It may give the request another transaction id. */

@@ -69,7 +69,6 @@ struct listing {
 	const Vx__Ipc *opens; /* what vxiod has open; NULL: it was not asked */
 	/* The caller may set these. */
 	char unit; /* of lengths (unit.h) */
-	bool vxvm; /* the lines of compatibility level 2 */
 };
 
 /* Free with listing_free(). name_found (may be NULL) gets true at the index of each name found. */

@@ -5,7 +5,6 @@
 #include <inttypes.h>
 
 #include "base/limits.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_policy.h"
@@ -64,7 +63,7 @@ void print_group_list(const Vx__Reply *reply, const struct group_choice *choice,
 		const Vx__Dg *dg = group[i]->config->dg;
 
 		if (print_group_wanted(choice, dg)) {
-			bool cds = compat_is_vxvm() && strncmp(group[i]->state, "enabled", strlen("enabled")) == 0;
+			bool cds = strncmp(group[i]->state, "enabled", strlen("enabled")) == 0;
 
 			table_cell(table, "%s", dg->name);
 			table_cell(table, "%s%s", group[i]->state, cds ? ",cds" : "");
@@ -142,11 +141,7 @@ void print_group_detail(const Vx__GroupInfo *group, FILE *out)
 	if (dg->clone_of[0] != '\0') {
 		fprintf(out, "clone-of:  %s\n", dg->clone_of);
 	}
-	if (compat_is_vxvm()) {
-		fprintf(out, "flags:     %scds\n", dg->shared ? "shared " : "");
-	} else {
-		fprintf(out, "flags:%s\n", dg->shared ? "     shared" : "");
-	}
+	fprintf(out, "flags:     %scds\n", dg->shared ? "shared " : "");
 	if (group->reason[0] != '\0') {
 		fprintf(out, "disabled:  %s\n", group->reason);
 	}

@@ -21,12 +21,11 @@
 static const char *const print_record_headers[LISTING_CLASS_COUNT] = {
 	[LISTING_DG] = "DG NAME NCONFIG NLOG MINORS GROUP-ID",
 	[LISTING_DM] = "DM NAME DEVICE TYPE PRIVLEN PUBLEN STATE",
-	[LISTING_VOL] = "V NAME USETYPE KSTATE STATE LENGTH READPOL PREFPLEX",
+	[LISTING_VOL] = "V NAME RVG/VSET/CO KSTATE STATE LENGTH READPOL PREFPLEX UTYPE",
 	[LISTING_PLEX] = "PL NAME VOLUME KSTATE STATE LENGTH LAYOUT NCOL/WID MODE",
 	[LISTING_SD] = "SD NAME PLEX DISK DISKOFFS LENGTH [COL/]OFF DEVICE MODE",
 };
 
-#define PRINT_VOLUME_HEADER_VXVM "V NAME RVG/VSET/CO KSTATE STATE LENGTH READPOL PREFPLEX UTYPE"
 #define PRINT_CACHE_HEADER "CO NAME CACHEVOL KSTATE STATE"
 #define PRINT_SUBVOLUME_HEADER "SV NAME PLEX VOLNAME NVOLLAYR LENGTH [COL/]OFF AM/NM MODE"
 
@@ -181,15 +180,13 @@ static void print_record_vol(struct table *table, const struct listing *list, co
 	const Vx__Vol *vol = item->vol;
 
 	table_cell(table, "%s", vol->name);
-	table_cell(table, "%s", list->vxvm ? print_record_cache_name(list, vol) : vol->usetype);
+	table_cell(table, "%s", print_record_cache_name(list, vol));
 	table_cell(table, "%s", word_enum(&vx__kstate__descriptor, (int)vol->kstate));
 	table_cell(table, "%s", no_device_state(list, item, word_enum(&vx__vol_state__descriptor, (int)vol->state)));
 	print_record_length(table, list, vol->len);
 	table_cell(table, "%s", word_enum(&vx__read_policy__descriptor, (int)vol->read_policy));
 	table_cell(table, "%s", print_record_prefer(list, vol));
-	if (list->vxvm) {
-		table_cell(table, "%s", vol->usetype);
-	}
+	table_cell(table, "%s", vol->usetype);
 }
 
 static void print_record_plex(struct table *table, const struct listing *list, const struct listing_item *item)
@@ -347,11 +344,10 @@ void print_record_typed(const struct listing *list, bool header, bool all_header
 
 	for (int class = 0; header && class < LISTING_CLASS_COUNT; class ++) {
 		if (all_headers || (list->classes & LISTING_BIT(class)) != 0) {
-			table_words(table, class == LISTING_VOL && list->vxvm ? PRINT_VOLUME_HEADER_VXVM
-									      : print_record_headers[class]);
+			table_words(table, print_record_headers[class]);
 		}
 	}
-	if (header && list->vxvm && print_record_has_layers(list)) {
+	if (header && print_record_has_layers(list)) {
 		table_words(table, PRINT_SUBVOLUME_HEADER);
 	}
 	for (size_t i = 0; header && i < list->count; i++) {
@@ -494,9 +490,7 @@ void print_record_plain(const struct listing *list, bool header, FILE *out)
 			print_record_cache(table, list->item[i].vol, false);
 		}
 		print_record_plain_row(table, list, &list->item[i]);
-		if (list->vxvm || (i + 1 < list->count && list->item[i + 1].nested)) {
-			print_record_subvolumes(table, list, i, print_record_plain_subvolume);
-		}
+		print_record_subvolumes(table, list, i, print_record_plain_subvolume);
 	}
 	table_print(table, out);
 }

@@ -4,7 +4,6 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
@@ -178,22 +177,19 @@ static int vxprint_parse(struct vxprint *job, FILE *err)
 	return 0;
 }
 
-/* Forms that release 0.1.0 did not have follow VxVM at both levels. */
 static void vxprint_choose(struct vxprint *job)
 {
 	const struct command *command = job->command;
 	const Vx__Request *request = command_request(command);
 	enum listing_form form = vxprint_form(command);
 	bool formatted = command_has(command, "format"), json = command_has(command, "json");
-	bool vxvm = !json && (compat_is_vxvm() || formatted || form == FORM_NAMES || form == FORM_ATTRIBUTES ||
-			      command_has(command, "summary"));
 	struct listing_choice *choice = &job->choice;
 	bool implied;
 
 	choice->classes = vxprint_classes(command);
 	choice->name = request->operand;
 	choice->name_count = request->n_operand;
-	choice->by_class = vxvm && form != FORM_DESCRIPTION;
+	choice->by_class = !json && form != FORM_DESCRIPTION;
 	choice->nest = command_has(command, "layers") && !command_has(command, "layers-apart");
 	implied = choice->by_class ? form == FORM_PLAIN && !formatted : request->n_operand == 0 && form != FORM_LONG;
 	choice->hierarchy = command_has(command, "hierarchy") || command_has(command, "layers") ||
@@ -202,7 +198,7 @@ static void vxprint_choose(struct vxprint *job)
 	job->style.header = !command_has(command, "quiet");
 	job->style.all_headers = choice->classes == 0 && request->n_operand == 0;
 	job->group_line = job->style.header && !command_has(command, "no-group") &&
-			  (!vxvm || request->group[0] == '\0' || command_has(command, "all-groups"));
+			  (request->group[0] == '\0' || command_has(command, "all-groups"));
 }
 
 static void vxprint_group_json(struct json_object *groups, const struct listing *list)
@@ -241,7 +237,7 @@ static void vxprint_group(const struct vxprint *job, const struct listing *list,
 /* VxVM tells by its exit status that the group of "vxprint -g GROUP -v" has no volumes. */
 static bool vxprint_lacks_volumes(const struct vxprint *job, const struct listing *list)
 {
-	return compat_is_vxvm() && list->count == 0 && command_has(job->command, "volumes") &&
+	return list->count == 0 && command_has(job->command, "volumes") &&
 	       command_has(job->command, "group") && job->pattern == NULL && job->choice.name_count == 0;
 }
 
@@ -265,7 +261,6 @@ static int vxprint_show(struct vxprint *job, const Vx__Reply *reply, FILE *out, 
 		job->choice.opens = job->opens;
 		listing_make(&list, group[i]->config, &job->choice, found);
 		list.unit = job->unit;
-		list.vxvm = compat_is_vxvm();
 		if (json && command_has(command, "summary")) {
 			print_listing_summary_json(list.config, json_entry(groups));
 		} else if (json) {

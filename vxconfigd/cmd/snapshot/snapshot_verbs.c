@@ -291,31 +291,10 @@ static const Vx__Plex *retake_add(Vx__Request *make, const Vx__Reply *before, co
 	return named;
 }
 
-/* Passes the snapshot's settings, because a master of release 0.2.0 would use the origin's. */
-static void retake_keep_settings(Vx__Request *make, const Vx__Vol *vol, const Vx__Vol *origin)
-{
-	char mode[16];
-
-	snprintf(mode, sizeof(mode), "%04" PRIo32, print_record_permissions(vol));
-	request_add_attr(make, "comment", vol->comment);
-	request_add_attr(make, "exclusive", vol->exclusive ? "on" : "off");
-	request_add_attr(make, "block", vol->block ? "on" : "off");
-	if (vol->mode != origin->mode) {
-		request_add_attr(make, "mode", mode);
-	}
-	if (strcmp(vol->user, origin->user) != 0) {
-		request_add_attr(make, "user", print_record_account(vol->user));
-	}
-	if (strcmp(vol->group, origin->group) != 0) {
-		request_add_attr(make, "group", print_record_account(vol->group));
-	}
-}
-
 /* Takes the snapshot again from the plexes of the origin that were reattached. */
 static int snapshot_retake(const struct run *run, const Vx__Reply *before, const char *name,
 			   const Vx__Vol *origin)
 {
-	const Vx__Vol *vol = reply_volume(before, name);
 	Vx__Reply *now = NULL;
 	int exit_code = copy_wait_query(run->io, run->typed, &now);
 
@@ -326,9 +305,6 @@ static int snapshot_retake(const struct run *run, const Vx__Reply *before, const
 	struct run last_step = *run;
 
 	last_step.leaving = retake_add(make, before, now, name, origin);
-	if (vol != NULL) {
-		retake_keep_settings(make, vol, origin);
-	}
 	if (!command_changes(run->command)) {
 		PROTO_ADD(make->flag, make->n_flag, proto_string("dry-run"));
 	}

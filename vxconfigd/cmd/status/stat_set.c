@@ -91,9 +91,7 @@ static struct stat_related stat_related_find(const Vx__Reply *reply, const struc
 
 		related.group = config->dg->name;
 		for (size_t k = 0; k < choice->name_count; k++) {
-			if (choice->related || strchr(types, stat_select_type(config, choice->name[k])) == NULL) {
-				stat_select(config, choice->name[k], types, stat_related_add, &related);
-			}
+			stat_select(config, choice->name[k], types, stat_related_add, &related);
 		}
 	}
 	if (related.count > 0) {
@@ -418,8 +416,8 @@ static void stat_cells_count(struct table *table, const struct stat_style *style
 	table_cell(table, "%" PRIu64, row->value[STAT_writes] / style->seconds);
 	stat_cell_blocks(table, style, row->value[STAT_read_blocks]);
 	stat_cell_blocks(table, style, row->value[STAT_write_blocks]);
-	table_cell(table, "%.*f", style->decimals, stat_average_ms(row->value[STAT_read_ns], row->value[STAT_reads]));
-	table_cell(table, "%.*f", style->decimals, stat_average_ms(row->value[STAT_write_ns], row->value[STAT_writes]));
+	table_cell(table, "%.2f", stat_average_ms(row->value[STAT_read_ns], row->value[STAT_reads]));
+	table_cell(table, "%.2f", stat_average_ms(row->value[STAT_write_ns], row->value[STAT_writes]));
 }
 
 /* vxiod reads the two counters one after the other, so the part can be ahead of the whole. */

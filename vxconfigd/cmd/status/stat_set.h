@@ -52,7 +52,6 @@ struct stat_style {
 	bool header;
 	bool group_lines; /* "DG NAME" before the rows of each group */
 	char unit;	  /* of blocks (unit.h) */
-	int decimals;	  /* of average times */
 	uint32_t seconds; /* operations and blocks are divided by it; at least 1 */
 	uint64_t interval_ms; /* the time that the set covers; 0 if it has the totals */
 };
@@ -62,7 +61,6 @@ struct stat_choice {
 	const char *group;	      /* "": all */
 	char **name;		      /* of objects; none: all */
 	size_t name_count;
-	bool related;	   /* a name of a chosen class, too, stands for the objects that belong to it */
 	const char *nodes; /* "a,b"; NULL: every node */
 };
 

@@ -10,7 +10,6 @@
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/stat_select.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/status/stat_set.h"
 #include "vxconfigd/cmd/print/unit.h"
@@ -77,7 +76,6 @@ static struct stat_choice vxstat_choice(const struct command *command)
 		.group = request->group,
 		.name = request->operand,
 		.name_count = request->n_operand,
-		.related = compat_is_vxvm(),
 		.nodes = command_argument(command, "nodes"),
 	};
 }
@@ -121,7 +119,7 @@ static int vxstat_check_options(const struct command *command, FILE *err)
 	if (command_has(command, "per-second") && !command_has(command, "interval")) {
 		return complain(err, "vxstat", SAY_OPTION_NEEDS, "per-second", "interval");
 	}
-	if (command_has(command, "reset") && command_has(command, "nodes") && compat_is_vxvm()) {
+	if (command_has(command, "reset") && command_has(command, "nodes")) {
 		return complain(err, "vxstat", SAY_PRINT_CONFLICT, "-r, which resets the counters of all nodes,", "-n");
 	}
 	return 0;
@@ -139,7 +137,6 @@ static int vxstat_style(const struct command *command, struct stat_style *style,
 		.table_count = 1,
 		.header = !command_has(command, "quiet"),
 		.group_lines = command_has(command, "option"),
-		.decimals = compat_is_vxvm() ? 2 : 1,
 		.seconds = 1,
 	};
 	if (!unit_parse(unit, &style->unit)) {
@@ -148,16 +145,13 @@ static int vxstat_style(const struct command *command, struct stat_style *style,
 	return vxstat_check_options(command, err) ?: fields != NULL ? vxstat_take_fields(fields, style, err) : 0;
 }
 
-/* Level 1 resets every counter. Level 2 resets those of the group, the names and the types that are given. */
+/* Resets the counters of the group, the names and the types that are given. */
 static void vxstat_select_reset(const struct command *command)
 {
 	const struct stat_choice choice = vxstat_choice(command);
 	Vx__Request *request = command_request(command);
 	char types[STAT_CLASS_COUNT + 1], flag[32];
 
-	if (!compat_is_vxvm()) {
-		return;
-	}
 	stat_choice_types(&choice, types);
 	snprintf(flag, sizeof(flag), STAT_SELECT_FLAG "%s", types[0] != '\0' ? types : STAT_SELECT_ALL);
 	while (request->n_flag > 1) { /* a repeated -r must not fill the array */

@@ -160,7 +160,6 @@ static enum outcome comparison_run(struct comparison *comparison)
 	return OUTCOME_EQUAL;
 }
 
-/* A master of an older release does not know the flag. It makes only the source up to date. */
 static int comparison_commit(const struct comparison *comparison)
 {
 	char *operand[] = { "clean", comparison->vol->name, comparison->source->name };
@@ -176,23 +175,17 @@ static int comparison_commit(const struct comparison *comparison)
 	request.operand = operand;
 	request.n_operand = VX_COUNT_OF(operand);
 	request.flag = &flag;
-	for (request.n_flag = 1;; request.n_flag = 0) {
-		Vx__Reply *reply = NULL;
+	request.n_flag = 1;
+	id_make_txn(txid);
 
-		id_make_txn(txid);
+	Vx__Reply *reply = NULL;
+	int exit_code = client_call(&client, &request, true, &reply);
 
-		int exit_code = client_call(&client, &request, true, &reply);
-		bool again = request.n_flag == 1 && reply != NULL && reply->n_message > 0 &&
-			     reply->message[0]->number == MSG_OPTION_UNKNOWN;
-
-		if (reply != NULL && !again) {
-			complain_reply(client.err, comparison->typed->tool, reply);
-		}
-		proto_free(reply);
-		if (!again) {
-			return exit_code;
-		}
+	if (reply != NULL) {
+		complain_reply(client.err, comparison->typed->tool, reply);
 	}
+	proto_free(reply);
+	return exit_code;
 }
 
 static int part_compare(const struct tool_io *io, const Vx__Request *typed,

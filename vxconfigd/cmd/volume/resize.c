@@ -14,7 +14,6 @@
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/size.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/requests.h"
@@ -205,7 +204,7 @@ static int file_system_identify(struct resize *resize)
 	}
 	if (resize->running->block[0] == '\0') {
 		return refuse(resize, "it has no block device on this node (is the group "
-				      "activated here? vxvol set block=on adds the device)");
+				      "activated here?)");
 	}
 	fs->device = resize->running->block;
 	fs->driver_grows_in_use = resize->running->block_grows_in_use;
@@ -217,7 +216,7 @@ static int file_system_identify(struct resize *resize)
 	if (exit_code != 0) {
 		return exit_code;
 	}
-	if (!has_file_system(resize) && wanted == NULL && compat_is_vxvm()) {
+	if (!has_file_system(resize) && wanted == NULL) {
 		return 0; /* As in VxVM, only the volume is resized. */
 	}
 	resize->kind = file_system_kind(fs->type);

@@ -5,7 +5,6 @@
 #include "base/proto.h"
 #include "base/size.h"
 #include "vxconfigd/api/request.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/volume/accounts.h"
 #include "vxconfigd/cmd/volume/assist_listings.h"
@@ -76,13 +75,12 @@ static void assist_note_sectors(const struct tool_io *io, const Vx__Request *req
 	}
 }
 
-/* A volume that is being zeroed has no device yet, so init=zero waits at both levels. */
 static int assist_make(const struct tool_io *io, const struct command *command)
 {
 	const Vx__Request *request = command_request(command);
 	const char *init = request_attr(request, "init") ?: "default";
 	bool waits = command_changes(command) && !command_is_background(command) &&
-		     (strcmp(init, "zero") == 0 || (compat_is_vxvm() && strcmp(init, "default") == 0));
+		     (strcmp(init, "zero") == 0 || strcmp(init, "default") == 0);
 	Vx__Reply *reply = NULL;
 	int exit_code = accounts_check(request, io->err) ?: tool_ask(io, command, &reply);
 

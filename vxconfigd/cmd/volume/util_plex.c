@@ -11,9 +11,9 @@ static const struct tool_option vxplex_options[] = {
 	OPTION_ROW_FORCE,
 	OPTION_ROW_WORDS("att: fmr, nofmr; dis, mv: rm; copies: bg, slow[=MS], iosize=SIZE"),
 	{ 'b', "background", NULL, OPTION_LOCAL, "do not wait for the copy" },
-	{ 0, "volume", "VOLUME", OPTION_FLAG, "refuse a plex of another volume" },
+	{ 'v', "volume", "VOLUME", OPTION_FLAG, "refuse a plex of another volume" },
 	OPTION_ROW_TASK_TAG,
-	OPTION_ROW_PROGRESS('v'),
+	OPTION_ROW_PROGRESS(0),
 	OPTION_ROW_END,
 };
 
@@ -34,7 +34,6 @@ const struct tool vxplex_tool = {
 	.option = vxplex_options,
 	.example = vxplex_examples,
 	.see_also = "vxvol(8), vxrecover(8), vxprint(8), vxintro(8)",
-	.vxvm_letters = "v=volume",
 };
 
 static int vxplex_command(const struct tool_io *io, const struct command *command)

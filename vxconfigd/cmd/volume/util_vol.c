@@ -6,7 +6,6 @@
 #include "base/id.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
-#include "vxconfigd/cmd/cli/compat.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/volume/start_all.h"
@@ -30,8 +29,6 @@ static const struct tool_example vxvol_examples[] = {
 	{ "after a cluster start: bring all volumes of a group into use",
 	  "vxvol -g data startall" },
 	{ "read from the plex on the near disk", "vxvol -g data rdpol prefer vol1 vol1-01" },
-	{ "a block device for mkfs and mount: /dev/vx/blk/data/vol1",
-	  "vxvol -g data set block=on vol1" },
 	{ "are the mirrors in sync? Applications may keep writing", "vxvol -g data verify vol1" },
 	{ "for a file system that is not a cluster file system: one node at a time may open it",
 	  "vxvol -g data set exclusive=on vol1" },
@@ -49,7 +46,7 @@ const struct tool vxvol_tool = {
 };
 
 /*
- * At level 2, -f does not mark mirrors that are in sync for recovery. The stop is first tried
+ * -f does not mark mirrors that are in sync for recovery. The stop is first tried
  * without it, and is forced only if a node refuses that for another reason than an open volume.
  */
 static int stop_forced(const struct tool_io *io, const struct command *command)
@@ -89,13 +86,13 @@ int vxvol_run(const struct tool_io *io, int argc, char **argv)
 	Vx__Request *request = command_request(command);
 	bool background = command_is_background(command);
 
-	/* The volume has no device until it is zeroed, so init zero waits at both levels. */
+	/* The volume has no device until it is zeroed, so init zero waits. */
 	if (command_is(command, VERB_vxvol_resync) ||
 	    (command_is(command, VERB_vxvol_init) && strcmp(request->operand[0], "zero") == 0)) {
 		return tool_end(io, command, operation_run(io, request, !background));
 	}
 	if ((command_is(command, VERB_vxvol_stop) || command_is(command, VERB_vxvol_stopall)) &&
-	    command_has(command, "force") && command_changes(command) && compat_is_vxvm()) {
+	    command_has(command, "force") && command_changes(command)) {
 		return tool_end(io, command, stop_forced(io, command));
 	}
 	if (request_attr(request, "len") != NULL) {

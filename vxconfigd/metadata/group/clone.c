@@ -105,7 +105,7 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 	while (config->n_outcome > 0) {
 		proto_free(config->outcome[--config->n_outcome]);
 	}
-	maps_carry(config, CLONE_EPOCH, VX_PROTOCOL_MAX, false);
+	maps_carry(config, CLONE_EPOCH, false);
 	since_carry(config, CLONE_EPOCH, true); /* The logs carry the old group id. */
 	config->seq = 1;
 }

@@ -149,8 +149,7 @@ static bool name_is_replaceable(const Vx__Config *staged, const char *name)
 }
 
 /* Names are unique within each of the two, so a duplicate is one that they share. */
-const char *staged_records_find_clash(const Vx__Config *staged, const Vx__Config *config,
-				      bool renames)
+const char *staged_records_find_clash(const Vx__Config *staged, const Vx__Config *config)
 {
 	const char **name = (const char **)record_alloc(
 		2 * (record_count(staged) + record_count(config)) + 1, sizeof(*name));
@@ -159,8 +158,7 @@ const char *staged_records_find_clash(const Vx__Config *staged, const Vx__Config
 
 	qsort((void *)name, count, sizeof(*name), name_compare);
 	for (size_t i = 1; i < count && clash == NULL; i++) {
-		if (strcmp(name[i - 1], name[i]) == 0 &&
-		    !(renames && name_is_replaceable(staged, name[i]))) {
+		if (strcmp(name[i - 1], name[i]) == 0 && !name_is_replaceable(staged, name[i])) {
 			clash = name[i];
 		}
 	}

@@ -10,11 +10,10 @@ Vx__Config *staged_records_create(const struct selection *selection);
 /* Removes the staged records from the configuration from which they were copied. */
 void staged_records_take_out(const Vx__Config *staged, Vx__Config *config);
 /*
- * Returns a name that both have, or NULL. With renames, the generated names of staged plexes and
+ * Returns a name that both have, or NULL. The generated names of staged plexes and
  * subdisks do not count, because they are replaced on arrival (T26).
  */
-const char *staged_records_find_clash(const Vx__Config *staged, const Vx__Config *config,
-				      bool renames);
+const char *staged_records_find_clash(const Vx__Config *staged, const Vx__Config *config);
 /*
  * Adds copies of the staged records under new record ids, which config->dg->transit->restart gets
  * too. The minor numbers and the configuration copies are left to the caller.

@@ -6,7 +6,6 @@
 
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/losses.h"
 
@@ -36,7 +35,7 @@ static bool host_is_member(const char *host, const Vx__View *view)
 
 void hosts_record_absences(Vx__Config *config, const Vx__View *view)
 {
-	if (!config->dg->shared || !protocol_has(view->protocol, FEATURE_HOST_ABSENCES)) {
+	if (!config->dg->shared) {
 		return;
 	}
 	for_each_disk (dm, config) {

@@ -166,7 +166,6 @@ static bool tell_is_hidden(const ProtobufCFieldDescriptor *field)
 	return strcmp(field->name, "rid") == 0 || strcmp(field->name, "name") == 0 ||
 	       strcmp(field->name, "guid") == 0 || strcmp(field->name, "shrinks") == 0 ||
 	       field->type == PROTOBUF_C_TYPE_MESSAGE ||
-	       /* Scripts read the line of vxplex det as release 0.1.0 prints it. */
 	       strcmp(field->name, "detached_by_command") == 0;
 }
 

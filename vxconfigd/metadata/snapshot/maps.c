@@ -6,7 +6,6 @@
 #include <sys/param.h>
 
 #include "base/mutant.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 
@@ -58,13 +57,13 @@ uint64_t maps_next_generation(Vx__Config *config, Vx__Vol *vol)
 	return vol->generation = config->next_rid++;
 }
 
-void maps_distrust_unwritten(Vx__Config *config, Vx__Vol *vol, uint32_t protocol)
+void maps_distrust_unwritten(Vx__Config *config, Vx__Vol *vol)
 {
 	if (!volume_has_maps(config, vol) || LIFE_MUTANT(V175_HELD)) {
 		return;
 	}
 	vol->unwritten_from = vol->blank != 0 ? vol->blank_from : vol->len;
-	if (protocol_has(protocol, FEATURE_MAP_LIMITS) && !LIFE_MUTANT(V175_DISCARD)) {
+	if (!LIFE_MUTANT(V175_DISCARD)) {
 		vol->written_in = vol->generation;
 		(void)maps_next_generation(config, vol);
 	}
@@ -148,14 +147,10 @@ void maps_follow(const Vx__Config *before, Vx__Config *after)
 	free(state);
 }
 
-/*
- * A release without change maps does not advance their epoch. This release does the same while such
- * a node can be a member, so that all nodes compute the same configuration.
- */
-void maps_carry(Vx__Config *config, uint64_t epoch, uint32_t protocol, bool is_trusted)
+/* A release without change maps has not advanced their epoch, so the maps that it missed end. */
+void maps_carry(Vx__Config *config, uint64_t epoch, bool is_trusted)
 {
-	if (config->dg->maps_first != 0 && config->dg->maps_epoch == config->epoch &&
-	    protocol_has(protocol, FEATURE_CHANGE_MAPS)) {
+	if (config->dg->maps_first != 0 && config->dg->maps_epoch == config->epoch) {
 		config->dg->maps_epoch = epoch;
 		config->dg->maps_first = is_trusted ? config->dg->maps_first : config->next_rid;
 	}

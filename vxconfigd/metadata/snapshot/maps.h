@@ -19,7 +19,7 @@ void maps_add_blank(Vx__Config *config, Vx__Vol *vol, uint64_t from);
 /* Begins another FastResync generation of a volume with maps, and returns it. */
 uint64_t maps_next_generation(Vx__Config *config, Vx__Vol *vol);
 /* V175: makes all grains of the volume count as written, but not as changed. */
-void maps_distrust_unwritten(Vx__Config *config, Vx__Vol *vol, uint32_t protocol);
+void maps_distrust_unwritten(Vx__Config *config, Vx__Vol *vol);
 
 /* Returns true if the volume's logs say what was written since that generation began. */
 bool volume_tracks(const Vx__Config *config, const Vx__Vol *vol, uint64_t since);
@@ -27,6 +27,6 @@ bool volume_tracks(const Vx__Config *config, const Vx__Vol *vol, uint64_t since)
 /* Ends the maps that the change makes unreliable, and notes the lengths that it changes. */
 void maps_follow(const Vx__Config *before, Vx__Config *after);
 /* Carries the maps into a new epoch. Call it before the epoch changes, or the maps end. */
-void maps_carry(Vx__Config *config, uint64_t epoch, uint32_t protocol, bool is_trusted);
+void maps_carry(Vx__Config *config, uint64_t epoch, bool is_trusted);
 
 #endif

@@ -24,12 +24,6 @@ int plan_mirror_across(struct plan_work *work, Vx__Vol *vol, const char *tag)
 	if (tag == NULL || strcmp(tag, vol->mirror_across) == 0) {
 		return 0;
 	}
-
-	int error = plan_check_feature(work, FEATURE_MIRROR_RULE, NULL);
-
-	if (error != 0) {
-		return error;
-	}
 	for_each_part (part, work->after, vol) {
 		if (!work->flags.force && !mirror_rule_holds(work->after, part, tag, reason)) {
 			return plan_say(work, MIRROR_ACROSS, part->name, tag, reason);

@@ -147,7 +147,7 @@ static int disk_add_one(struct plan_work *work, size_t index)
 	/* The name of the device is the one that it has on the node where the command was typed. */
 	const char *own = work->request->n_disk > 0 ? work->request->disk[index]->device : disk->device;
 
-	if (equals == NULL && work->request->compat >= 2 && record_name_valid(own)) {
+	if (equals == NULL && record_name_valid(own)) {
 		error = plan_new_name(work, own);
 		if (error != 0) {
 			return error;

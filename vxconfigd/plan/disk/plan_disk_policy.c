@@ -16,19 +16,15 @@
 
 /* ---- vxedit set ---- */
 
-static int disk_set_failing(struct plan_work *work, Vx__Dm *dm)
+static void disk_set_failing(struct plan_work *work, Vx__Dm *dm)
 {
 	if (work->attrs.failing.text == NULL) {
-		return 0;
+		return;
 	}
-
-	int error = plan_check_feature(work, FEATURE_FAILING_DISKS, NULL);
-
 	dm->failing = work->attrs.failing.number != 0;
 	proto_string_set(&dm->failing_reason,
 			 dm->failing ? failing_reason_word(VX__FAILING_REASON__FAILING_MARKED)
 				     : "");
-	return error;
 }
 
 static int disk_set_flags(struct plan_work *work, const char *name)
@@ -42,16 +38,16 @@ static int disk_set_flags(struct plan_work *work, const char *name)
 	dm->spare = value_or(&work->attrs.spare, dm->spare);
 	dm->nohotuse = value_or(&work->attrs.nohotuse, dm->nohotuse);
 	dm->reserve = value_or(&work->attrs.reserve, dm->reserve);
-	error = disk_set_failing(work, dm);
-	if (error == 0 && dm->spare && (dm->nohotuse || dm->reserve)) {
+	disk_set_failing(work, dm);
+	if (dm->spare && (dm->nohotuse || dm->reserve)) {
 		return plan_say(work, DISK_FLAGS, dm->name);
 	}
-	return error;
+	return 0;
 }
 
 static int disks_set(struct plan_work *work)
 {
-	int error = plan_check_feature(work, FEATURE_DISK_FLAGS, NULL);
+	int error = 0;
 
 	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
 		error = disk_set_flags(work, work->request->operand[i]);

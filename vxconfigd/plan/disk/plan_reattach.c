@@ -116,7 +116,7 @@ int plan_disk_reattach(struct plan_work *work)
 int plan_reattach(const Vx__Config *config, const struct plan_env *env, const uint64_t *plex_rid,
 		  size_t count, struct plan **out_plan)
 {
-	if (!protocol_has(env->protocol, FEATURE_HEALING) || !config->dg->marks_detaches) {
+	if (!config->dg->marks_detaches) {
 		return -VX_E_STALE;
 	}
 

@@ -93,9 +93,6 @@ static bool plex_is_moving(const Vx__Config *config, const Vx__Plex *plex)
 static const char *plex_obstacle(const struct relocation *relocation, const Vx__Vol *vol,
 				 const Vx__Plex *plex)
 {
-	if (!protocol_has(relocation->work.env->protocol, FEATURE_MOVES)) {
-		return "hot relocation needs cluster protocol 24 (vxdctl upgrade)";
-	}
 	if (!volume_is_started(vol)) {
 		return "the volume is not started";
 	}

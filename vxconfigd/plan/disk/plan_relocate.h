@@ -22,7 +22,7 @@ struct relocate_result {
 
 /*
  * Gives the detached plexes on the failed disks new subdisks, and begins to attach them. Of env it
- * reads the protocol, the disks and setback. Returns 0 and a plan for as many plexes as can be
+ * reads the disks and setback. Returns 0 and a plan for as many plexes as can be
  * rebuilt, or -VX_E_STALE if none can. Fills in *out_result in both cases.
  */
 int plan_relocate(const Vx__Config *config, const struct plan_env *env,

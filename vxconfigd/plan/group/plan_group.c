@@ -50,7 +50,7 @@ static void group_fill(struct plan_work *work, const char *name, unsigned int mi
 	dg->detach_policy = VX__DETACH_POLICY__DETACH_GLOBAL;
 	dg->minor_base = minor_base;
 	dg->version = VX_DG_VERSION_MAX;
-	dg->marks_detaches = protocol_has(work->env->protocol, FEATURE_HEALING);
+	dg->marks_detaches = true;
 }
 
 static int group_check_fixed(struct plan_work *work, const char *name)
@@ -74,7 +74,7 @@ static int group_set_fss(struct plan_work *work, bool is_on)
 		return plan_say(work, USAGE, "fss: only a shared disk group (-s) can have exported disks");
 	}
 	work->after->dg->fss = is_on;
-	return is_on ? plan_check_feature(work, FEATURE_EXPORTS, NULL) : 0;
+	return 0;
 }
 
 static int group_set_ioship(struct plan_work *work, bool is_on)
@@ -86,7 +86,7 @@ static int group_set_ioship(struct plan_work *work, bool is_on)
 		return plan_say(work, EXPORT_NO_KEY, "Disk group", plan_group_name(work));
 	}
 	work->after->dg->ioship = is_on;
-	return is_on ? plan_check_feature(work, FEATURE_EXPORTS, NULL) : 0;
+	return 0;
 }
 
 int plan_group_init(struct plan_work *work)

@@ -175,11 +175,7 @@ static Vx__GroupMove *group_move_create(const struct plan_work *work, const Vx__
 static int groups_check(struct plan_work *work, const Vx__Config *target)
 {
 	const char *source = work->before->dg->name, *name = work->request->operand[1];
-	int error = plan_check_feature(work, FEATURE_GROUP_MOVES, source);
 
-	if (error != 0) {
-		return error;
-	}
 	/* D55: the record of a move names both groups, and outlasts their import. */
 	if (dg_name_is_temporary(work->before->dg)) {
 		return plan_say(work, NAME_IS_TEMPORARY, source);
@@ -203,25 +199,6 @@ static int groups_check(struct plan_work *work, const Vx__Config *target)
 		       : plan_say(work, GROUP_MOVE_MIXED, source, name);
 }
 
-/* T26: a member of an older release would not rename, and so would compute another result. */
-static int names_check(struct plan_work *work, const struct selection *selection,
-		       const Vx__Config *target)
-{
-	if (target == NULL || work->env->protocol >= feature_protocol(FEATURE_MOVE_RENAMES)) {
-		return 0;
-	}
-
-	const char *source = work->before->dg->name;
-	Vx__Config *staged = staged_records_create(selection);
-	const char *clash = staged_records_find_clash(staged, target, false);
-	const int error = clash != NULL ? plan_say(work, GROUP_MOVE_NAME, clash, source,
-						   target->dg->name, source, clash)
-					: 0;
-
-	proto_free(staged);
-	return error;
-}
-
 int plan_group_move_begin(const struct group_move_groups *groups, const Vx__Request *request,
 			  const struct plan_env *env, Vx__GroupMoveStep *step, Vx__Reply *reply)
 {
@@ -243,7 +220,6 @@ int plan_group_move_begin(const struct group_move_groups *groups, const Vx__Requ
 	step->is_unclean = work.flags.force;
 	error = objects_select(&work, &selection) ?: volumes_check(&work, &selection);
 	error = error ?: disks_record(&work, &selection, step);
-	error = error ?: names_check(&work, &selection, groups->target);
 	error = error ?: plan_group_move_rehearse(groups, step, reply);
 	if (error == 0 && work.flags.dry_run) {
 		dry_run_describe(&selection, step->move->target, reply);

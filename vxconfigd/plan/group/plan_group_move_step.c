@@ -281,7 +281,7 @@ static int records_unpack(struct step_work *job, const Vx__Config *staged, bool 
 {
 	struct plan_work *work = &job->work;
 	const Vx__GroupMove *move = job->step->move;
-	const char *clash = staged_records_find_clash(staged, work->after, true);
+	const char *clash = staged_records_find_clash(staged, work->after);
 	size_t first = work->after->n_vol;
 	const size_t first_plex = work->after->n_plex, first_sd = work->after->n_sd;
 

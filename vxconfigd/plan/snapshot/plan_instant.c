@@ -308,8 +308,7 @@ int plan_instant_make(struct plan_work *work, const struct tuple *tuple)
 	if (tuple_mismatch(tuple) != NULL) {
 		return plan_say(work, SNAP_TUPLE, tuple->typed, tuple_mismatch(tuple));
 	}
-	int error = plan_check_feature(work, FEATURE_INSTANT_SNAPSHOTS, NULL)
-			    ?: plan_find_whole(work, tuple->source, &origin) ?: origin_check(work, origin);
+	int error = plan_find_whole(work, tuple->source, &origin) ?: origin_check(work, origin);
 
 	if (error != 0) {
 		return error;
@@ -357,9 +356,9 @@ static const char *operand_source(const Vx__Request *request, size_t index)
 int plan_snapshot_refresh(struct plan_work *work)
 {
 	const Vx__Request *request = work->request;
-	int error = plan_check_feature(work, FEATURE_INSTANT_SNAPSHOTS, NULL);
+	int error = 0;
 
-	if (error == 0 && request->n_operand == 2 && operand_source(request, 0) != NULL) {
+	if (request->n_operand == 2 && operand_source(request, 0) != NULL) {
 		return refresh_one(work, request->operand[1], operand_source(request, 0));
 	}
 	for (size_t i = 0; error == 0 && i < request->n_operand; i++) {
@@ -404,8 +403,7 @@ static void restore_warn_of_mirrors(struct plan_work *work, const Vx__Vol *origi
 /* The origin's own data is given up, so the restore begins only if all that it needs is there. */
 int plan_instant_restore(struct plan_work *work, Vx__Vol *origin, Vx__Vol *snapshot)
 {
-	int error = plan_check_feature(work, FEATURE_INSTANT_SNAPSHOTS, NULL)
-			    ?: plan_check_valid(work, snapshot);
+	int error = plan_check_valid(work, snapshot);
 
 	/* A restore replaces an unfinished one only if it covers at least the same range. */
 	if (error == 0 && origin->link != NULL &&

@@ -19,7 +19,7 @@ const Vx__Plex *snapshot_find_unfinished(const Vx__Config *config);
 /* Returns the request for that step, or NULL. The caller frees it. */
 Vx__Request *snapshot_last_step(const Vx__Config *config);
 
-/* Finds a volume that can have snapshots under this protocol. Returns 0 or a message's error. */
+/* Finds a volume that can have snapshots. Returns 0 or a message's error. */
 int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_vol);
 /*
  * Adds up to count log plexes to the volume, on the named disks if they have room, and else on

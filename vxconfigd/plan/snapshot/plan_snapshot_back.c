@@ -23,8 +23,7 @@
 static int snapshot_find(struct plan_work *work, const char *name, const char *origin_name,
 			 Vx__Vol **out_vol)
 {
-	int error = plan_find_whole(work, name, out_vol)
-			    ?: plan_check_feature(work, FEATURE_SNAPSHOTS, name);
+	int error = plan_find_whole(work, name, out_vol);
 
 	if (error != 0) {
 		return error;

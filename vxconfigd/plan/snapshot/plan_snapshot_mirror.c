@@ -16,8 +16,7 @@
 
 int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_vol)
 {
-	int error = plan_find_volume(work, name, out_vol)
-			    ?: plan_check_feature(work, FEATURE_SNAPSHOTS, name);
+	int error = plan_find_volume(work, name, out_vol);
 
 	if (error != 0) {
 		return error;
@@ -178,8 +177,7 @@ int plan_snapshot_prepare(struct plan_work *work)
 	unsigned int count = value_or(&work->attrs.ndcomirs, 0);
 	Vx__Vol *vol = config_vol(work->after, work->request->operand[0]);
 
-	if (vol != NULL && vol->layered &&
-	    protocol_has(work->env->protocol, FEATURE_INSTANT_SNAPSHOTS)) {
+	if (vol != NULL && vol->layered) {
 		return 0; /* Its instant snapshots need no log. */
 	}
 	int error = plan_snapshot_find(work, work->request->operand[0], &vol)

@@ -381,10 +381,8 @@ static const char *attach_full_reason(const struct plan_work *work, const Vx__Vo
 /* Call this before the plex loses its generation. If it keeps that, handover_follow() drops the reason. */
 static void attach_explain_full(const struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex, bool is_trusted)
 {
-	if (protocol_has(work->env->protocol, FEATURE_HANDOVER)) {
-		plex->full_copy = plex->full_copy ?: PROTO_NEW(vx__full_copy, Vx__FullCopy);
-		proto_string_set(&plex->full_copy->reason, attach_full_reason(work, vol, plex, is_trusted));
-	}
+	plex->full_copy = plex->full_copy ?: PROTO_NEW(vx__full_copy, Vx__FullCopy);
+	proto_string_set(&plex->full_copy->reason, attach_full_reason(work, vol, plex, is_trusted));
 }
 
 /* The plex must be dissociated, or a detached plex of the volume. */
@@ -459,7 +457,7 @@ int plan_plex_attach(struct plan_work *work)
 
 	const bool is_stopped = volume_only_associates(vol);
 
-	error = is_stopped ? plan_stopped_attach_possible(work, vol) : plan_attach_possible(work, vol);
+	error = is_stopped ? plan_check_flat(work, vol) : plan_attach_possible(work, vol);
 	error = error == 0 ? plan_check_twice(work, 1) : error;
 	for (size_t i = 1; i < work->request->n_operand && error == 0; i++) {
 		Vx__Plex *plex;

@@ -114,7 +114,7 @@ static bool logs_get_fine_map(const struct plan_work *work, const Vx__Vol *vol, 
 			return false;
 		}
 	}
-	return protocol_has(work->env->protocol, FEATURE_FINE_MARKS);
+	return true;
 }
 
 /* Returns false, and changes nothing, unless the logs have room for the maps afterwards. */
@@ -186,8 +186,7 @@ static void volume_finish(struct plan_work *work, Vx__Vol *vol)
 {
 	const Vx__Vol *old = config_vol_rid(work->before, vol->rid);
 	bool has_maps = volume_has_maps(work->after, vol);
-	bool begins = protocol_has(work->env->protocol, FEATURE_CHANGE_MAPS) &&
-		      (old == NULL || volume_plexes(work->before, old).logs_valid == 0) &&
+	bool begins = (old == NULL || volume_plexes(work->before, old).logs_valid == 0) &&
 		      volume_plexes(work->after, vol).logs_valid > 0;
 
 	if (begins && work->attrs.regionsize.text != NULL) {
@@ -207,7 +206,7 @@ static void volume_finish(struct plan_work *work, Vx__Vol *vol)
 	if (old == NULL && volume_is_syncing(vol)) { /* init=default or init=zero */
 		maps_add_blank(work->after, vol, 0);
 	} else if (old != NULL && vol->len > old->len) {
-		if (vol->blank == 0 && protocol_has(work->env->protocol, FEATURE_MAP_LIMITS)) {
+		if (vol->blank == 0) {
 			vol->blank_since = maps_next_generation(work->after, vol);
 		}
 		maps_add_blank(work->after, vol, old->len);
@@ -242,7 +241,7 @@ void plan_maps_finish(struct plan_work *work)
 	}
 	for_each_volume (vol, work->after) {
 		if (work->flags.no_fast_resync && volume_is_copied(work, vol)) {
-			maps_distrust_unwritten(work->after, vol, work->env->protocol);
+			maps_distrust_unwritten(work->after, vol);
 		}
 	}
 }
@@ -316,10 +315,6 @@ bool plan_checksums_make_room(struct plan_work *work, const Vx__Vol *vol)
 
 int plan_maps_convert(const Vx__Config *config, const struct plan_env *env, struct plan **out_plan)
 {
-	if (!protocol_has(env->protocol, FEATURE_CHANGE_MAPS)) {
-		return -VX_E_STALE;
-	}
-
 	struct plan_work work = plan_automatic_begin(config, env);
 	bool *wanted = volumes_without_maps(config);
 

@@ -22,7 +22,6 @@ static int mend_find(struct plan_work *work, const char *name, Vx__Plex **out_pl
 {
 	int error = plan_find_associated(work, name, out_plex, out_vol);
 
-	error = error ?: plan_check_feature(work, FEATURE_MEND, (*out_vol)->name);
 	if (error != 0) {
 		return error;
 	}

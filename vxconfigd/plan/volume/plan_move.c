@@ -60,11 +60,7 @@ int plan_move_check(struct plan_work *work, const Vx__Sd *sd)
 {
 	const Vx__Plex *plex = subdisk_plex(work->after, sd);
 	const Vx__Vol *vol = subdisk_volume(work->after, sd);
-	int error = plan_check_feature(work, FEATURE_MOVES, NULL);
 
-	if (error != 0) {
-		return error;
-	}
 	if (plex == NULL) {
 		return plan_say(work, MOVE_REFUSED, sd->name,
 				"it belongs to no plex: remove it (vxedit rm)");

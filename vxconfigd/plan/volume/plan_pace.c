@@ -51,7 +51,7 @@ static int pace_check_tag(struct plan_work *work)
 	if (!record_name_valid(tag)) {
 		return plan_say(work, TASK_TAG_INVALID, tag, VX_NAME_MAX);
 	}
-	return plan_check_feature(work, FEATURE_TASK_TAGS, tag);
+	return 0;
 }
 
 int plan_pace_read(struct plan_work *work)
@@ -160,7 +160,7 @@ static void attach_abort(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *p
 		plex_dissociate(work->after, plex, NULL);
 	} else {
 		plex_change(plex, PLEX_DETACH_AS_IS);
-		plex->detached_by_command = protocol_has(work->env->protocol, FEATURE_HEALING);
+		plex->detached_by_command = true;
 	}
 	plan_quiesce(work, vol->rid);
 	if (made) {

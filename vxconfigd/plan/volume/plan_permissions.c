@@ -18,7 +18,7 @@ int plan_permissions(struct plan_work *work, Vx__Vol *vol)
 		proto_string_set(&vol->group, attrs->group.text);
 	}
 	vol->mode = value_or(&attrs->mode, vol->mode);
-	return plan_check_feature(work, FEATURE_PERMISSIONS, vol->name);
+	return 0;
 }
 
 int plan_permissions_set(struct plan_work *work)

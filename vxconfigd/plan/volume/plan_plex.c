@@ -31,7 +31,7 @@ int plan_plex_detach(struct plan_work *work)
 		if (error != 0) {
 			return error;
 		}
-		if (plex_has_failed(plex) && protocol_has(work->env->protocol, FEATURE_HEALING)) {
+		if (plex_has_failed(plex)) {
 			plex->detached_by_command = true; /* V77: it stays detached when its disk is back */
 			continue;
 		}
@@ -42,7 +42,7 @@ int plan_plex_detach(struct plan_work *work)
 			return plan_say(work, PLEX_LAST, plex->name, vol->name);
 		}
 		plex_change(plex, PLEX_DETACH);
-		plex->detached_by_command = protocol_has(work->env->protocol, FEATURE_HEALING);
+		plex->detached_by_command = true;
 		plex_stays(plex);
 		volume_lost_plex(work->after, vol);
 		plan_quiesce(work, vol->rid);
@@ -66,7 +66,7 @@ void plan_plex_choose(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex
 			plex_stays(other);
 			other->since = 0;
 			/* V77: the administrator may still choose this one instead. */
-			other->detached_by_command = !other->is_log && protocol_has(work->env->protocol, FEATURE_HEALING);
+			other->detached_by_command = !other->is_log;
 		}
 	}
 	plex_change(plex, PLEX_MARK_CLEAN);

@@ -209,8 +209,8 @@ static int volume_finish(struct build *build, const Vx__Described *item)
 		vol->len = vol->len ?: shortest;
 	} else if (vol->len > PLEXLESS_SECTORS_MAX) {
 		return build_fail(build, item, "len is too large");
-	} else if (!volume_is_flat(vol) || vol->store != NULL || (has_log && vol->len == 0) ||
-		   plan_check_feature(build->work, FEATURE_STOPPED_REPAIRS, NULL) != 0) { /* V156 */
+	} else if (!volume_is_flat(vol) || vol->store != NULL ||
+		   (has_log && vol->len == 0)) { /* V156 */
 		return build_fail(build, item, "has no data plex (plex=)");
 	}
 	vol->region_len = has_log ? vol->region_len ?: drl_region_len(vol->len) : 0;

@@ -81,9 +81,8 @@ int plan_site_set_group(struct plan_work *work)
 {
 	Vx__Config *config = work->after;
 	const bool is_on = work->attrs.siteconsistent.number != 0;
-	int error = plan_check_feature(work, FEATURE_SITES, NULL);
+	int error = is_on ? sites_check_attached(work) : 0;
 
-	error = error == 0 && is_on ? sites_check_attached(work) : error;
 	if (error != 0) {
 		return error;
 	}

@@ -108,7 +108,7 @@ int plan_start_check(struct plan_work *work, const Vx__Vol *vol)
 /* VxVM's start attaches stale plexes, so a script may count on that. Here a detach holds (V77). */
 static void start_warn_stale(struct plan_work *work, const Vx__Vol *vol)
 {
-	for (size_t i = 0; i < work->after->n_plex && work->request->compat >= 2; i++) {
+	for (size_t i = 0; i < work->after->n_plex; i++) {
 		const Vx__Plex *plex = work->after->plex[i];
 		const Vx__Vol *part = plex->state == VX__PLEX_STATE__PLEX_STALE && !plex_is_unfinished(plex) ?
 					      config_vol_rid(work->after, plex->vol_rid) :
@@ -220,12 +220,7 @@ int plan_volume_read_policy(struct plan_work *work)
 	Vx__Vol *vol;
 	int error;
 
-	if (strcmp(policy, "siteread") == 0) {
-		error = plan_check_feature(work, FEATURE_SITES, NULL);
-		if (error != 0) {
-			return error;
-		}
-	} else if (!prefer && !round && strcmp(policy, "select") != 0) {
+	if (!prefer && !round && strcmp(policy, "select") != 0 && strcmp(policy, "siteread") != 0) {
 		return plan_say(work, POLICY_UNKNOWN, policy);
 	}
 	if (request->n_operand != (prefer ? 3 : 2)) {

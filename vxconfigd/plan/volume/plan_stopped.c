@@ -24,14 +24,6 @@ int plan_check_has_plex(struct plan_work *work, const Vx__Vol *vol)
 						    : 0;
 }
 
-/* Adds the refusal of earlier releases last, so that the command keeps its exit code. */
-static int check_protocol(struct plan_work *work, const Vx__Vol *vol)
-{
-	return plan_check_feature(work, FEATURE_STOPPED_REPAIRS, NULL) != 0
-		       ? plan_say(work, VOLUME_NOT_STARTED, vol->name)
-		       : 0;
-}
-
 /* Returns why other volumes depend on the content and the length of this one, or NULL. */
 static const char *volume_dependency(const Vx__Vol *vol)
 {
@@ -63,11 +55,6 @@ static void volume_forget_changes(Vx__Config *config, Vx__Vol *vol)
 bool volume_only_associates(const Vx__Vol *vol)
 {
 	return volume_is_stopped(vol) && !volume_is_cached(vol) && !volume_reclaims(vol);
-}
-
-int plan_stopped_attach_possible(struct plan_work *work, const Vx__Vol *vol)
-{
-	return check_protocol(work, vol) ?: plan_check_flat(work, vol);
 }
 
 /* V93: the plex counts as a mixture from now on, so its source must be accessible. */
@@ -187,17 +174,15 @@ int plan_stopped_associate(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 static int dissociate_check(struct plan_work *work, const Vx__Vol *vol, const Vx__Plex *plex)
 {
 	const bool is_stopped = volume_is_stopped(vol);
-	const bool has_feature = protocol_has(work->env->protocol, FEATURE_STOPPED_REPAIRS);
 	const char *obstacle = vol->zeroing != 0 ? "it is being zeroed" : volume_dependency(vol);
 
-	if (is_stopped && work->flags.force && obstacle == NULL &&
-	    plan_check_feature(work, FEATURE_STOPPED_REPAIRS, NULL) == 0) {
+	if (is_stopped && work->flags.force && obstacle == NULL) {
 		return 0;
 	}
 
 	int error = plan_say(work, PLEX_LAST, plex->name, vol->name);
 
-	if (!is_stopped || !has_feature) {
+	if (!is_stopped) {
 		return error;
 	}
 	return obstacle != NULL ? plan_say(work, LAST_STAYS, vol->name, obstacle)
@@ -284,7 +269,7 @@ static int length_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 int plan_stopped_set_length(struct plan_work *work, Vx__Vol *vol, const char *text)
 {
 	uint64_t len = 0;
-	int error = check_protocol(work, vol) ?: plan_layout_size(work, text, &len);
+	int error = plan_layout_size(work, text, &len);
 
 	if (error != 0 || len == vol->len) {
 		return error;

@@ -13,8 +13,6 @@ int plan_check_has_plex(struct plan_work *work, const Vx__Vol *vol);
 
 /* Returns true if vxplex att only associates plexes with the volume. */
 bool volume_only_associates(const Vx__Vol *vol);
-/* Checks that the cluster's protocol allows that, and that the volume is not layered. */
-int plan_stopped_attach_possible(struct plan_work *work, const Vx__Vol *vol);
 /* V157: the plex is dissociated, or a detached one of the volume. Nothing is copied. */
 int plan_stopped_associate(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex);
 

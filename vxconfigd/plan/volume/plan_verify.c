@@ -79,10 +79,7 @@ static int verify_set_options(struct plan_work *work, Vx__Vol *vol)
 
 	options.number = vol->verify;
 	options.takes_all = work->flags.takes_all;
-	if (error == 0 && (options.takes_all || options.source_rid != 0)) {
-		error = plan_check_feature(work, FEATURE_VERIFY_OPTIONS, NULL);
-	}
-	if (error == 0 && vol->checksums && protocol_has(work->env->protocol, FEATURE_CHECKSUMS)) {
+	if (error == 0 && vol->checksums) {
 		options.generation = verify_begin_checksums(work, vol);
 	}
 	if (options.takes_all || options.source_rid != 0 || options.generation != 0) {

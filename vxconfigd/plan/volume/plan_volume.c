@@ -78,11 +78,6 @@ static Vx__VolState volume_first_state(const struct layout *layout)
 
 int plan_access(struct plan_work *work, Vx__Vol *vol, bool exclusive, bool block)
 {
-	int error = exclusive && block ? plan_check_feature(work, FEATURE_EXCLUSIVE_BLOCK, NULL) : 0;
-
-	if (error != 0) {
-		return error;
-	}
 	if (exclusive && !vol->exclusive) {
 		plan_quiesce(work, vol->rid); /* V46: nobody opens it meanwhile */
 	}
@@ -206,7 +201,7 @@ int plan_volume_add_placed(struct plan_work *work, const char *name, uint64_t le
 
 static int make_check_name(struct plan_work *work, const char *name)
 {
-	if (work->request->compat >= 2 && config_name_used(work->after, name)) {
+	if (config_name_used(work->after, name)) {
 		return plan_say(work, VOLUME_EXISTS, name, plan_group_name(work));
 	}
 	return plan_new_name(work, name);
@@ -219,9 +214,6 @@ static int make_read(struct plan_work *work, struct layout *out_layout, uint64_t
 	int error = largest ? 0 : plan_layout_size(work, length, out_len);
 
 	error = error == 0 ? plan_layout_read(work, 2, out_layout) : error;
-	if (error == 0 && out_layout->layered && out_layout->columns == 1) {
-		error = plan_check_feature(work, FEATURE_CONCAT_MIRROR, NULL);
-	}
 	return error == 0 && largest ? plan_layout_largest(work, out_layout, out_len) : error;
 }
 
@@ -239,7 +231,6 @@ static int make_finish(struct plan_work *work, Vx__Vol *vol, const struct layout
 		error = plan_site_bind(work, vol, true, layout->siteconsistent);
 	}
 	if (error == 0 && work->attrs.sectorsize.text != NULL) {
-		error = plan_check_feature(work, FEATURE_SECTOR_SIZE, NULL);
 		for_each_part (part, work->after, vol) {
 			part->sector_bytes = (uint32_t)strtoul(work->attrs.sectorsize.text, NULL, 10);
 		}
@@ -322,7 +313,7 @@ static int volume_set_checksums(struct plan_work *work, Vx__Vol *vol)
 	if (work->attrs.checksums.text == NULL) {
 		return 0;
 	}
-	int error = is_on ? plan_check_feature(work, FEATURE_CHECKSUMS, NULL) : 0;
+	int error = 0;
 
 	for (size_t i = 0; i < work->after->n_vol && error == 0; i++) {
 		Vx__Vol *part = work->after->vol[i];

@@ -72,7 +72,7 @@ int plan_volume_tags_initial(struct plan_work *work, Vx__Vol *vol)
 {
 	const char *typed = work->attrs.tag.text;
 	char *list = typed != NULL ? proto_string(typed) : NULL;
-	int error = list != NULL ? plan_check_feature(work, FEATURE_VOLUME_TAGS, NULL) : 0;
+	int error = 0;
 
 	for (char *rest = list; rest != NULL && error == 0;) {
 		error = tag_store(work, vol, strsep(&rest, ","), "");

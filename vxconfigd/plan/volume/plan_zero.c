@@ -13,12 +13,10 @@ static int zero_begin_flat(struct plan_work *work, Vx__Vol *vol)
 
 int plan_zero_begin(struct plan_work *work, Vx__Vol *vol)
 {
-	int error = plan_check_feature(work, FEATURE_ZEROING, NULL);
-
-	if (error == 0 && vol->layered) {
+	if (vol->layered) {
 		vol->zeroing = work->after->next_rid++;
 	}
-	return error == 0 ? plan_each_part(work, vol, zero_begin_flat) : error;
+	return plan_each_part(work, vol, zero_begin_flat);
 }
 
 int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol)

@@ -81,8 +81,7 @@ static void sector_record(struct plan_work *work, uint64_t rid)
 {
 	const Vx__Vol *whole = config_vol_rid(work->after, rid);
 
-	if (whole == NULL || whole->sector_bytes != 0 ||
-	    !protocol_has(work->env->protocol, FEATURE_SECTOR_SIZE)) {
+	if (whole == NULL || whole->sector_bytes != 0) {
 		return;
 	}
 

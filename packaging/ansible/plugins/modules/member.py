@@ -8,7 +8,6 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.vxha.cluster.plugins.module_utils.pacemaker import failed_starts, read_status
 from ansible_collections.vxha.cluster.plugins.module_utils.session import Session
-from ansible_collections.vxha.cluster.plugins.module_utils.settings import CONF_FILE, ConfError, read_settings
 
 DOCUMENTATION = """
 module: member
@@ -44,10 +43,6 @@ mounts:
   returned: success
   type: list
   elements: str
-compat:
-  description: The value of compat in its vxha.conf, or 0 if the node cannot tell.
-  returned: success
-  type: int
 """
 
 POLL_S = 2
@@ -91,19 +86,11 @@ def await_membership(session: Session) -> tuple[bool, bool]:
         time.sleep(POLL_S)
 
 
-def compat_level(session: Session) -> int:
-    try:
-        result = read_settings(session, CONF_FILE)
-    except ConfError:
-        return 0
-    return int(result[0]["compat"]) if result else 0
-
-
 def main() -> None:
     session = Session(AnsibleModule({"timeout_s": {"type": "int", "default": 300}}, supports_check_mode=True))
     member, standby = await_membership(session)
     mounts = session.run("findmnt", "--list", "--noheadings", "--output", "TARGET").splitlines()
-    session.module.exit_json(changed=False, member=member, standby=standby, mounts=mounts, compat=compat_level(session))
+    session.module.exit_json(changed=False, member=member, standby=standby, mounts=mounts)
 
 
 if __name__ == "__main__":

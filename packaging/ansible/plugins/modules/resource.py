@@ -156,7 +156,7 @@ def make_configuration(session: Session, params: dict[str, Any]) -> str:
 
 
 def same_value(present: str | None, wanted: str) -> bool:
-    """Both directories name the block device of a volume, so a change of compat leaves a mount valid."""
+    """/dev/vx/blk is a link to /dev/vx/dsk, so a mount that names it is not restarted."""
     directories = ("/dev/vx/blk/", "/dev/vx/dsk/")
     return present is not None and present.replace(*directories) == wanted.replace(*directories)
 

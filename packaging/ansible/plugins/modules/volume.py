@@ -60,7 +60,7 @@ options:
     type: str
     choices: [ext4, xfs]
   needs_block:
-    description: Sets C(block=on), which a mount needs on a node with C(compat = 1). A new volume with I(fstype) always gets it.
+    description: Has no effect, because every volume has a block device.
     type: bool
     default: false
   shrink:
@@ -172,10 +172,6 @@ class Volume:
         if self.wanted["exclusive"] is not None:
             attributes["exclusive"] = self.wanted["exclusive"]
         attributes.update(self.wanted["attributes"])
-        if self.wanted["fstype"] or self.wanted["needs_block"]:
-            if attributes.get("block", True) not in (True, "on"):
-                self.session.module.warn(f"Volume {self.name} gets block=on, because its file system needs a block device.")
-            attributes["block"] = True
         words = [f"{key}={['off', 'on'][value] if isinstance(value, bool) else value}" for key, value in attributes.items()]
         if self.wanted["fstype"]:
             words.append(f"tag={MKFS_TAG}")
@@ -186,7 +182,7 @@ class Volume:
         return self.name in names
 
     def await_block_device(self) -> str:
-        device = f"/dev/vx/blk/{self.wanted['group']}/{self.name}"
+        device = f"/dev/vx/dsk/{self.wanted['group']}/{self.name}"
         deadline = time.monotonic() + DEVICE_WAIT_S
         while not self.session.module.check_mode and not os.path.exists(device):
             if time.monotonic() > deadline:
@@ -260,11 +256,6 @@ class Volume:
         record: dict[str, Any] = groups[0]["records"][0]
         return record
 
-    def set_block(self) -> None:
-        if not self.record()["block"]:
-            self.change("vxvol", "set", "block=on", self.name)
-            self.await_block_device()
-
     def set_exclusive(self) -> None:
         if self.record()["exclusive"] != self.wanted["exclusive"]:
             self.change("vxvol", "set", f"exclusive={'on' if self.wanted['exclusive'] else 'off'}", self.name)
@@ -282,8 +273,6 @@ class Volume:
         if present is None:
             self.check_text_attributes()
             self.make()
-        elif self.wanted["needs_block"]:
-            self.set_block()
         if self.wanted["fstype"] and (present is None or self.needs_file_system()):
             self.make_file_system()
         elif present is not None and not self.wanted["fstype"] and self.needs_file_system():

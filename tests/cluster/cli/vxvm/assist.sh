@@ -27,7 +27,6 @@ right 'vxassist help showattrs' 'has "^#Attributes:" "layout=nomirror,nostripe" 
 
 # ---- make ----
 right "vxassist -g dg1 make vol1 10m 2>&1 | grep 'Record already exists in disk group'" 'record "^v vol1 .* 40960 "'
-level1 'vxassist -g dg1 make vol1 10m 2>&1; test $? = 12' 'lacks "Record already exists"'
 makes 'vxassist -g dg1 make new 10M' 'record "^v new .*ENABLED ACTIVE 20480 .* fsgen$"'
 makes 'vxassist -g dg1 make new 20480' 'record "^v new .* 20480 "'
 makes 'vxassist -g dg1 make new 20480b' 'record "^v new .* 20480 "'
@@ -68,8 +67,7 @@ given 'vxplex -g dg1 -o rm dis big-02; vxdg -g dg1 rmdisk disk05'
 also 'timeout -s INT 1 vxassist -g dg1 -o slow=5000 mirror big 2>&1; test $? = 124' \
 	'has "continues in the background .vxtask list"; record "^pl big-02 big ENABLED TEMPRMSD"; vxtask abort big'
 also 'vxassist -g dg1 -b -o slow=5000 -t mine mirror big' 'record "^pl big-02 big ENABLED TEMPRMSD"; soon vxtask abort mine'
-level1 'vxassist -g dg1 -o slow=5000 mirror big' 'record "^pl big-02 big ENABLED TEMPRMSD"; soon vxtask abort big'
-level1 'vxassist -g dg1 -o slow=5000 make new 32m layout=mirror' 'record "^v new .*ENABLED SYNC"; vxassist -g dg1 remove volume new'
+also 'vxassist -g dg1 -b -o slow=5000 make new 32m layout=mirror' 'record "^v new .*ENABLED SYNC"; vxassist -g dg1 remove volume new'
 right 'vxassist -f -g dg1 -b mirror vol1 disk04' 'disks_are vol1-02 disk04; soon record "^pl vol1-02 vol1 ENABLED ACTIVE"'
 given 'vxplex -g dg1 -o rm dis vol1-02'
 right 'vxassist -g dg1 addlog m2' 'record "^pl m2-03 m2 .* LOG"'
@@ -84,7 +82,6 @@ right 'vxassist -g dg1 growto vol1 30m' 'record "^v vol1 .*ACTIVE 61440 "'
 right 'vxassist -g dg1 growby vol1 10M' 'record "^v vol1 .*ACTIVE 81920 "'
 also_refused 'vxassist -g dg1 shrinkto vol1 10m' 'use -f'
 given 'vxassist -g dg1 remove volume vol1; vxassist -g dg1 -U gen make vol1 20m disk01'
-level1_refused 'vxassist -g dg1 shrinkto vol1 10m' 'use -f'
 right 'vxassist -g dg1 shrinkby vol1 304' 'record "^v vol1 .*ACTIVE 40656 "'
 right 'vxassist -g dg1 shrinkto vol1 10m' 'record "^v vol1 .*ACTIVE 20480 "'
 right 'mkfs -t ext4 -q /dev/vx/rdsk/dg1/vol1' 'fs_has_blocks 10240'
@@ -165,7 +162,7 @@ done
 given "$OLD_DATA"
 also 'vxassist -g dg1 make zero 8m init=active layout=mirror' 'shows "^xxxx$" on b head -c 4 $ZERO'
 given 'vxassist -g dg1 remove volume zero'
-NODE=b level1 'vxassist -g dg1 make zero 8m init=zero layout=stripe-mirror ncol=2' 'holds ""'
+NODE=b also 'vxassist -g dg1 make zero 8m init=zero layout=stripe-mirror ncol=2' 'holds ""'
 given "$AGAIN; vxassist -g dg1 make zero 8m init=none layout=mirror"
 also 'vxvol -g dg1 init zero zero' 'holds ""'
 also_refused 'vxvol -g dg1 init zero zero' 'only an EMPTY volume'

@@ -9,7 +9,6 @@ right '/sbin/vxdg list dg1' 'has "^Group: dg1$"'
 right 'vxdg list nodg1; test $? -ne 0' 'is ""; grep -q "nodg1: no such disk group" <<<"$ERR"'
 right 'vxdg list' 'has "^NAME STATE ID$" "^dg1 enabled,shared,cds [0-9.]+a$"'
 right 'vxdg -q list' 'has "^dg1 enabled"; lacks NAME'
-level1 'vxdg list; vxdg list dg1' 'has "^dg1 enabled,shared [0-9]" "^flags: shared$"'
 right 'vxdg free' 'has "^GROUP DISK DEVICE TAG OFFSET LENGTH FLAGS$" "^dg1 disk01 d1 d1 40960 [0-9]+ -$"'
 right 'vxdg -g dg1 free' 'has "^DISK DEVICE TAG OFFSET LENGTH FLAGS$" "^disk01 d1 d1 40960 [0-9]+ -$"'
 right 'vxdg -qg dg1 free' 'has "^disk04 d4 d4 0 [0-9]{6} -$"; lacks DISK'
@@ -46,7 +45,7 @@ right 'vxdg -g dg1 reminor 45000' 'shows "minors: >= 45000" on b vxprint -l dg1;
 	shows "^renumbered" on b head -c 11 /dev/vx/dsk/dg1/m2'
 also 'vxdg reminor dg1' 'shows "minors: >= 1000$" vxprint -l dg1'
 also_refused 'vxdg -g dg1 reminor 70000' 'from 0 to 65000'
-given 'vxplex -g dg1 det m2-02; VXHA_CONF=/etc/vxha/level1.conf vxplex -g dg1 -o slow=1000,iosize=64k att m2 m2-02'
+given 'vxplex -g dg1 det m2-02; vxplex -g dg1 -b -o slow=1000,iosize=64k att m2 m2-02'
 also_refused 'vxdg reminor dg1 2000' 'volume m2 is being synchronized'
 given 'vxtask -g dg1 abort m2'
 fixture
@@ -75,17 +74,14 @@ right 'vxdg -g dg1 adddisk disk05=d5' 'record "^dm disk05 d5 "'
 right 'vxdg -g dg1 rmdisk disk05' 'no_record "^dm disk05"'
 right 'vxdg -g dg1 adddisk d5' 'record "^dm d5 d5 "'
 right 'vxdg -g dg1 rmdisk d5 # after adddisk d5' 'no_record "^dm d5"'
-level1 'vxdg -g dg1 adddisk d5' 'record "^dm dg101 d5 "; vxdg -g dg1 rmdisk dg101'
 right 'vxdg -g dg1 -k rmdisk disk03' 'record "^dm disk03 .*REMOVED" "^sd disk03-01 m2-02 "'
 right 'vxdg -g dg1 -k adddisk disk03=d5' 'record "^dm disk03 d5 "'
 right 'vxdg destroy dg1' 'not on b vxdg list dg1; shows "^d1 [^ ]+ - - online$" vxdisk list'
 right 'vxdg destroy nodg1; test $? = 11' 'grep -q "nodg1: no such disk group" <<<"$ERR"'
-level1 'vxdg destroy nodg1; echo $?' 'is 9'
 right 'vxdg -s init dg2 dg201=d5' 'GROUP=dg2 record "^dm dg201 d5 "; vxdg destroy dg2'
 right 'vxdg -s init dg2 d5' 'GROUP=dg2 record "^dm d5 d5 "; vxdg destroy dg2'
 also_refused 'vxdg -s init bootdg d5' reserved
-level1 'vxdg -s init defaultdg d5' 'GROUP=defaultdg record "^dm defaultdg01 d5 "'
-level1 'vxdctl defaultdg dg1; vxprint -g defaultdg; vxdctl defaultdg nodg' 'has "^dm defaultdg01 "'
+also_refused 'vxdg -s init defaultdg d5' reserved
 
 # ---- the default group ----
 fixture

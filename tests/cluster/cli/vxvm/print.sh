@@ -78,9 +78,6 @@ also 'vxprint -g dg1 -ht -F vol:V=%name -F sd:S=%device vol1' 'has ^V=vol1$ "$TY
 also 'vxprint -g dg1 -a vol1 big' 'has "^vol vol1 .* len=40960 " "^vol big "; lacks "^[^v]"'
 also_refused 'vxprint -e "len >"' 'at character 6: expected a field'
 also_refused 'vxprint -u x' 'unknown unit'
-level1 'vxprint -g dg1 -t' 'has "$GROUP_LINE" "^v vol1 fsgen ENABLED ACTIVE 40960 SELECT -$"; [[ $OUT == *"v  vol1"*"pl vol1-01"* ]]'
-level1 'vxprint -g dg1 vol1' 'types_are v'
-level1 'vxprint -g dg1 -F %kstate vol1' 'is ENABLED'
 
 right 'vxinfo' 'has "^vol1 fsgen Started$"'
 right 'vxinfo -g dg1' 'words_are 3; has "^big fsgen Started$"'
@@ -98,7 +95,6 @@ right 'vxstat -d' 'OUT=$(sed 1,2d <<<"$OUT"); types_are dm; words_are 8'
 right 'vxstat -s' 'has "^sd disk01-01 .* 2048 "'
 right 'vxstat -ps vol1' 'has "^pl vol1-01 .* 2048 " "^sd disk01-01 "; lacks "^vol|big|disk02"'
 also_refused 'vxstat -f R' 'has no RAID-5'
-level1 'vxstat -vp vol1' 'has "^vol vol1 .* [0-9]+\.[0-9]$"; lacks ^pl'
 also 'vxstat -r vol1; vxstat -vd' 'has "^vol vol1 [0-9]+ 0 " "^dm disk01 [0-9]+ 0 " "^vol big .* 2048 "'
 right 'vxstat -g dg1 -r' 'is ""; shows "^vol big [0-9]+ 0 " vxstat -g dg1'
 
@@ -135,7 +131,6 @@ also 'vxprint -g dg1 -rt layers' 'has "^sv " "^v2 " "^s2 "; lacks "^sd "'
 also 'vxprint -g dg1 layers' 'words_are 9; has "^sv layers-"'
 given 'vxdg -s init dg2 d5'
 also 'vxprint -g dg2 -v; echo $?' 'is 11'
-level1 'vxprint -g dg2 -qv' 'is ""'
 
 check "d3 fails on all nodes" lab_everywhere disk-fail d3
 given 'vxdisk scandisks'

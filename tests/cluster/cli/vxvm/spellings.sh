@@ -26,7 +26,6 @@ NODE=b also 'vxtask set slow=0 lay && vxtask resume lay && vxtask -w 1 monitor l
 # ---- a start leaves a detached plex alone ----
 given 'vxplex -g dg1 det m2-02; vxvol -g dg1 stop m2'
 also 'vxvol -g dg1 start m2' 'has "^warning: .*m2-02.*vxrecover -g dg1 m2"; record "^pl m2-02 m2 DETACHED STALE"'
-level1 'vxvol -g dg1 stop m2; vxvol -g dg1 start m2' 'is ""'
 
 # ---- vxedit ----
 also 'vxedit -g dg1 -v -r set mode=0640 vol1' 'shows "mode=0640" vxprint -g dg1 -l vol1'

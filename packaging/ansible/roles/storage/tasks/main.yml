@@ -121,7 +121,6 @@
     attributes: "{{ item.attributes | default(omit) }}"
     exclusive: "{{ true if 'mount' in item else item.exclusive | default(omit) }}"
     fstype: "{{ item.fstype | default(omit) }}"
-    needs_block: "{{ 'mount' in item and vxha_manage_resources | bool and vxha_device_directory == '/dev/vx/blk' }}"
     shrink: "{{ item.shrink | default(omit) }}"
     group_pending: "{{ item.group in vxha_changed_groups }}"
   vars:
@@ -148,7 +147,7 @@
       - id: "{{ vxha_resource }}-fs"
         agent: ocf:heartbeat:Filesystem
         params:
-          device: "{{ vxha_device_directory }}/{{ item.group }}/{{ item.name }}"
+          device: "/dev/vx/dsk/{{ item.group }}/{{ item.name }}"
           directory: "{{ item.mount }}"
           fstype: "{{ item.fstype }}"
     meta:

@@ -7,5 +7,3 @@ vxha_base_properties:
 vxha_states: "{{ ansible_play_batch | map('extract', hostvars, 'vxha_state') | list }}"
 vxha_active_hosts: "{{ ansible_play_batch | zip(vxha_states) | selectattr('1.member') | map('first') | list }}"
 vxha_awake_hosts: "{{ ansible_play_batch | zip(vxha_states) | rejectattr('1.standby') | map('first') | list }}"
-# With compat = 1, /dev/vx/dsk has files, which cannot be mounted.
-vxha_device_directory: "/dev/vx/{{ 'blk' if 1 in vxha_states | map(attribute='compat') else 'dsk' }}"

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # test: tier=check lab=own seconds=30 cpu=8
 #
-# The devices of a volume at both compatibility levels, in one cluster: nodes a and b have compat = 2, and c has 1.
+# The devices of a volume on three nodes.
 #	- where the block device and the file are, and what the mount table shows (V69)
 #	- the file refuses a writer while a file system is mounted from the volume (V69)
 #	- owner, group and mode (V67)
@@ -13,11 +13,6 @@
 . "$TEST_DIR/../story/check.sh"
 DSK=/dev/vx/dsk/$GROUP RDSK=/dev/vx/rdsk/$GROUP BLK=/dev/vx/blk/$GROUP
 NOBODY=(setpriv --reuid nobody --regid nogroup --clear-groups)
-
-node_start() {	# node_start NODE LEVEL
-	on "$1" sh -c "mkdir -p /etc/vxha && printf 'disks = /dev/vxdisk/*\nfencing = unsafe-none\ncompat = $2\n' >/etc/vxha/vxha.conf
-		vxiod && vxconfigd && vxclustd && vxclustadm startnode"
-}
 
 stat_is() {	# stat_is NODE FORMAT WANTED PATH...
 	[ "$(on "$1" stat -L -c "$2" "${@:4}" | tee /dev/stderr | sort -u)" = "$3" ]
@@ -45,20 +40,19 @@ mount_through_loop() {	# mount_through_loop NODE FILE
 }
 
 lab_start 3 --disks 2 --size 512
-check "node a starts at level 2" node_start a 2
-check "node b starts at level 2" node_start b 2
-check "node c starts at level 1" node_start c 1
+for node in $NODES; do
+	check "the daemons of $node start" daemons_start "$node"
+	check "$node joins" on "$node" vxclustadm startnode
+done
 wait_for 60 "all are members" all_members
 check "a group with two volumes is made" on c sh -c "vxdisk setup d1 d2 && vxdg -s init $GROUP d1=d1 d2=d2 &&
 	vxassist -g $GROUP make fs 64m layout=mirror logtype=drl init=active &&
-	vxassist -g $GROUP make one 64m layout=stripe ncol=2 block=on exclusive=on"
+	vxassist -g $GROUP make one 64m layout=stripe ncol=2 exclusive=on"
 
 echo "# paths"
-wait_for 20 "level 2: dsk has block devices" stat_is a %F 'block special file' "$DSK/fs" "$DSK/one" "$BLK/one"
+wait_for 20 "dsk has block devices" stat_is a %F 'block special file' "$DSK/fs" "$DSK/one" "$BLK/one"
 check "... and rdsk files" stat_is a %F 'regular file' "$RDSK/fs" "$RDSK/one"
-check "... and blk only the volume with block=on" not on a test -e "$BLK/fs"
-check "level 1: dsk and rdsk have files" stat_is c %F 'regular file' "$DSK/fs" "$RDSK/fs"
-check "... and blk the block device" stat_is c %F 'block special file' "$BLK/one"
+check "blk is another name of dsk" on a test "$BLK/fs" -ef "$DSK/fs"
 check "vxinfo names the block device and its driver" json_is \
 	"[.. | objects | select(.block? == \"$DSK/fs\" and .block_driver == \"loop\")] | length == 1" <<<"$(on a vxinfo -g "$GROUP" --json)"
 check "a file system is made and mounted" on a sh -c "mkfs.ext4 -q $DSK/fs && mount $DSK/fs /mnt && echo first >/mnt/file"
@@ -80,10 +74,9 @@ check "it is activated for writing" on b vxdg -g "$GROUP" set activation=sw
 check "... and the mounted device keeps its name" on b test -b "$DSK/fs"
 check "it is unmounted" on b umount /mnt
 wait_for 10 "... and becomes writable" output_has '^0$' on b blockdev --getro "$DSK/fs"
-wait_for 10 "level 1 mounts the file" mount_through_loop c "$DSK/fs"
+wait_for 10 "another node mounts the file" mount_through_loop c "$RDSK/fs"
 check "... and finds the data" on c sh -c "grep -x first /mnt/file && echo second >/mnt/file"
-check "... which refuses a writer by one name" write_is_refused c "$DSK/fs"
-check "... and by the other" write_is_refused c "$RDSK/fs"
+check "... which refuses a writer" write_is_refused c "$RDSK/fs"
 check "it is unmounted" on c umount /mnt
 check "the first node has nothing stale in its cache" on a sh -c "mount $DSK/fs /mnt && grep -x second /mnt/file && umount /mnt"
 check "without a mount rdsk takes a write" on a dd if=/dev/zero of="$RDSK/fs" bs=4k count=1 conv=notrunc
@@ -101,7 +94,7 @@ done
 check "a chown by hand works" on a sh -c "chown daemon $DSK/fs $RDSK/fs $BLK/one && chmod 666 $DSK/fs $RDSK/fs $BLK/one"
 check "... and holds" stat_is a '%U %a' 'daemon 666' "$DSK/fs" "$RDSK/fs" "$BLK/one"
 check "the volumes are stopped" on a vxvol -g "$GROUP" stop fs one
-wait_for 10 "no device is left" output_has '^0$' on a sh -c 'find /dev/vx ! -type d | wc -l'
+wait_for 10 "no device is left" output_has '^0$' on a sh -c 'find /dev/vx ! -type d ! -path /dev/vx/blk | wc -l'
 check "they are started" on a vxvol -g "$GROUP" start fs one
 wait_for 10 "the record holds again" permissions_are 'nobody nogroup 660'
 check "a user exists on one node" on a useradd -M -N -u 4711 dba
@@ -116,7 +109,7 @@ echo "# an exclusive block device"
 check "node a makes a file system and mounts it" on a sh -c "mkfs.ext4 -q $DSK/one && mount $DSK/one /mnt && echo a >/mnt/file && sync /mnt/file"
 check "the mount on b fails" mount_is_refused b "$DSK/one"
 check "... and its log names the holder" daemon_logged b vxiod "node a: $GROUP/one: mounted at /mnt"
-check "the mount at level 1 fails" mount_is_refused c "$BLK/one"
+check "the mount by the name in blk fails" mount_is_refused c "$BLK/one"
 check "a write to the device fails" not on b dd if=/dev/zero of="$DSK/one" bs=4k count=1 oflag=direct
 check "the file is refused" fails_with busy b dd if="$RDSK/one" of=/dev/null count=1
 check "a probe is not" on b dd if="$RDSK/one" of=/dev/null count=1 iflag=nonblock
@@ -145,10 +138,10 @@ check "the file system is whole" on a e2fsck -fy "$DSK/one"
 
 echo "# a leave, and a killed vxiod"
 check "node c leaves" on c vxclustadm stopnode
-check "... and has no device left" output_has '^0$' on c sh -c 'find /dev/vx ! -type d | wc -l'
+check "... and has no device left" output_has '^0$' on c sh -c 'find /dev/vx ! -type d ! -path /dev/vx/blk | wc -l'
 check "node c joins" on c vxclustadm startnode
 wait_for 20 "... and has its devices" on c test -b "$BLK/one" -a -f "$RDSK/fs"
 for n in a c; do
 	check "vxiod on $n is killed" lab kill "$n" vxiod
-	wait_for 30 "... and nothing of it is left" output_has '^0$' on "$n" sh -c 'vxiod --settle; find /dev/vx ! -type d | wc -l'
+	wait_for 30 "... and nothing of it is left" output_has '^0$' on "$n" sh -c 'vxiod --settle; find /dev/vx ! -type d ! -path /dev/vx/blk | wc -l'
 done
