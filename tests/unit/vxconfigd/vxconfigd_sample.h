@@ -179,6 +179,13 @@ static inline void sample_check_quiesce(const Vx__Config *before, const Vx__Conf
 		changed = changed || (now->linked != 0 && now->linked != vol->linked) ||
 			  (vol->link != NULL && now->restored != vol->restored) ||
 			  (now->store != NULL) != (vol->store != NULL);
+		for (size_t j = 0; j < after->n_vol; j++) { /* ... or it is the cache of a new link's source */
+			const Vx__Link *link = after->vol[j]->link;
+			const Vx__Vol *source = link != NULL && link->id >= before->next_rid ? config_vol_rid(after, link->source_rid) : NULL;
+
+			changed = changed || (source != NULL && source->link != NULL && source->link->kind == VX__LINK_KIND__LINK_CACHED &&
+					      source->link->store_rid == volume_whole(before, vol)->rid);
+		}
 		for (size_t j = 0; j < before->n_plex; j++) {
 			const Vx__Plex *plex = before->plex[j];
 			const Vx__Plex *same = config_plex_rid(after, plex->rid);
