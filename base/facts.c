@@ -9,6 +9,8 @@
 
 #include <json-c/json_object.h>
 
+#include "base/text.h"
+
 static struct json_object *fact_must(struct json_object *object)
 {
 	if (object == NULL) {
@@ -46,11 +48,45 @@ void fact_set_flag(struct json_object *object, const char *key, bool flag)
 	json_object_object_add(object, key, fact_must(json_object_new_boolean(flag)));
 }
 
+void json_add_text(struct json_object *object, const char *key, const char *value)
+{
+	size_t size = strlen(value) * strlen("\\xNN") + 1;
+	char *shown = calloc(size, 1);
+
+	if (shown == NULL) {
+		abort();
+	}
+	text_escape(value, shown, size); /* JSON is UTF-8 */
+	json_object_object_add(object, key, fact_must(json_object_new_string(shown)));
+	free(shown);
+}
+
+void json_add_number(struct json_object *object, const char *key, uint64_t value)
+{
+	json_object_object_add(object, key, fact_must(json_object_new_uint64(value)));
+}
+
+struct json_object *json_list(struct json_object *object, const char *key)
+{
+	struct json_object *list = fact_must(json_object_new_array());
+
+	json_object_object_add(object, key, list);
+	return list;
+}
+
+struct json_object *json_entry(struct json_object *list)
+{
+	struct json_object *object = fact_must(json_object_new_object());
+
+	json_object_array_add(list, object);
+	return object;
+}
+
 static struct json_object *fact_append(struct json_object *object, const char *key,
 				       struct json_object *value)
 {
 	if (fact_get(object, key) == NULL) {
-		json_object_object_add(object, key, fact_must(json_object_new_array()));
+		json_list(object, key);
 	}
 	json_object_array_add(fact_get(object, key), fact_must(value));
 	return value;

@@ -23,6 +23,15 @@ void fact_set_flag(struct json_object *object, const char *key, bool flag);
 struct json_object *fact_add_item(struct json_object *object, const char *key);
 void fact_add_word(struct json_object *object, const char *key, const char *word);
 
+/* The output of --json is built with these too. A text is escaped where it is not UTF-8. */
+void json_add_text(struct json_object *object, const char *key, const char *value);
+void json_add_number(struct json_object *object, const char *key, uint64_t value);
+#define json_add_bool fact_set_flag
+/* A new array at key. */
+struct json_object *json_list(struct json_object *object, const char *key);
+/* A new object at the end of list. */
+struct json_object *json_entry(struct json_object *list);
+
 struct json_object *fact_get(const struct json_object *object, const char *key);
 const char *fact_text(const struct json_object *object, const char *key);
 bool fact_is(const struct json_object *object, const char *key, const char *text);

@@ -46,4 +46,7 @@ void proto_string_set(char **field, const char *value);
 /* calloc() that aborts when memory is out. count 0 is allowed. */
 void *record_alloc(size_t count, size_t size);
 
+/* protobuf-c ends the enum of each oneof with this value, whose name depends on its release. */
+#define ONEOF_INT_SIZE INT32_MAX
+
 #endif

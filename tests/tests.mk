@@ -111,7 +111,7 @@ DATA_SEED ?= 1
 DATA_ROUNDS ?= 20
 DATA_LAYOUTS := mirror nolog stripes mirror3 layered concat stripe
 DATA_TESTS := files layouts layered attach resize disk-lost sick-disk stranded detach bounds block vxiod fastresync verify pace \
-	local policy wide exclusive fuse-queues outage hung-path differs task set-back story-04 blind-master blind-owner half-lost
+	local policy wide exclusive outage hung-path differs task set-back story-04 blind-master blind-owner half-lost
 check-data: build stage $(B)/tests/vxdatasim ## run the long forms of the tests of the data path
 	$(Q)tests/run tests/unit/volio
 	$(Q)$(B)/tests/vxdatasim --seeds 30000 --first $$(($(DATA_SEED) * 30000))

@@ -184,7 +184,7 @@ static int conf_parse(struct conf *conf, FILE *file, const char *path, char *out
 		conf_locate(&reader, out_reason);
 	} else if (rc == -EILSEQ) {
 		snprintf(out_reason, VX_REASON_MAX,
-			 "%s: begins as UTF-16 or UTF-32, but does not go on so; save it as UTF-8", path);
+			 "%s: the text is UTF-16 or UTF-32; save it as UTF-8, or convert it with iconv", path);
 	} else if (rc != 0) {
 		snprintf(out_reason, VX_REASON_MAX, "%s: %s", path, strerror(-rc));
 	}

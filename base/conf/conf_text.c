@@ -3,7 +3,6 @@
 #include "base/conf/conf_text.h"
 
 #include <errno.h>
-#include <iconv.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
@@ -100,78 +99,18 @@ static void simplify(struct bytes *text)
 	*out = '\0';
 }
 
-/*
- * Returns the encoding if it is a wide one, else NULL. Without a byte order mark the first two
- * characters tell it, since a file begins with ASCII.
- */
-static const char *wide_encoding(const struct bytes *text)
+/* UTF-16 and UTF-32 begin with a byte order mark, or with a character that has a NUL byte. */
+static bool is_wide(const struct bytes *text)
 {
-	const unsigned char *b = (const unsigned char *)text->data;
+	const char *data = text->data;
 
-	if (text->length < 2) {
-		return NULL;
-	}
-	if (text->length >= 4 && memcmp(b, "\xff\xfe\0\0", 4) == 0) {
-		return "UTF-32LE";
-	}
-	if (text->length >= 4 && memcmp(b, "\0\0\xfe\xff", 4) == 0) {
-		return "UTF-32BE";
-	}
-	if (memcmp(b, "\xff\xfe", 2) == 0 ||
-	    (text->length >= 4 && b[0] && !b[1] && b[2] && !b[3])) {
-		return "UTF-16LE";
-	}
-	if (memcmp(b, "\xfe\xff", 2) == 0 ||
-	    (text->length >= 4 && !b[0] && b[1] && !b[2] && b[3])) {
-		return "UTF-16BE";
-	}
-	return NULL;
-}
-
-/* A line that was appended in ASCII would decode to Chinese, and be lost in a comment. */
-static bool has_narrow_line(const struct bytes *text)
-{
-	const char *end = text->data + text->length;
-
-	for (const char *at = text->data + 1; at < end; at++) {
-		if (*at == '=' && at[-1] != '\0' && strcspn(at, "\n") >= 2 &&
-		    strspn(at - 1, " abcdefghijklmnopqrstuvwxyz") > 0) {
-			return true;
-		}
-	}
-	return false;
-}
-
-static int convert_to_utf8(struct bytes *text, const char *encoding)
-{
-	iconv_t converter = iconv_open("UTF-8", encoding);
-	size_t in_left = text->length, out_left = 2 * text->length;
-	char *in = text->data, *utf8, *out;
-	int rc = 0;
-
-	if ((intptr_t)converter == -1) {
-		return -EILSEQ;
-	}
-	utf8 = out = calloc(1, out_left + 1);
-	if (utf8 == NULL) {
-		rc = -ENOMEM;
-	} else if (iconv(converter, &in, &in_left, &out, &out_left) == (size_t)-1) {
-		rc = -EILSEQ;
-	}
-	iconv_close(converter);
-	if (rc != 0) {
-		free(utf8);
-		return rc;
-	}
-	free(text->data);
-	*text = (struct bytes){ utf8, (size_t)(out - utf8) };
-	return 0;
+	return memcmp(data, "\xff\xfe", 2) == 0 || memcmp(data, "\xfe\xff", 2) == 0 ||
+	       (text->length >= 4 && (data[0] == '\0' || data[1] == '\0'));
 }
 
 int conf_text_read(FILE *file, char **out_text)
 {
 	struct bytes text = { .data = calloc(1, CONF_TEXT_MAX + 2) };
-	const char *encoding;
 	int rc = 0;
 
 	if (text.data == NULL) {
@@ -182,8 +121,8 @@ int conf_text_read(FILE *file, char **out_text)
 		rc = errno > 0 ? -errno : -EIO;
 	} else if (text.length > CONF_TEXT_MAX) {
 		rc = -EFBIG;
-	} else if ((encoding = wide_encoding(&text)) != NULL) {
-		rc = has_narrow_line(&text) ? -EILSEQ : convert_to_utf8(&text, encoding);
+	} else if (is_wide(&text)) {
+		rc = -EILSEQ;
 	}
 	if (rc != 0) {
 		free(text.data);

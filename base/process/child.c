@@ -85,7 +85,7 @@ static void child_on_end(void *ctx, int revents)
 	struct child_end end = { .status = -SIGKILL };
 
 	(void)revents;
-	if (waitid(P_PIDFD, (id_t)child->pid_fd, &info, WEXITED | WNOHANG) == 0) {
+	if (waitid(PIDFD_ID_TYPE, (id_t)child->pid_fd, &info, WEXITED | WNOHANG) == 0) {
 		if (info.si_pid == 0) {
 			return;
 		}

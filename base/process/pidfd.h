@@ -20,4 +20,7 @@ static inline int pidfd_kill(int pid_fd, int signal)
 	return (int)syscall(SYS_pidfd_send_signal, pid_fd, signal, NULL, 0);
 }
 
+/* P_PIDFD for waitid(), which the C library of RHEL 9 does not name. */
+#define PIDFD_ID_TYPE ((idtype_t)3)
+
 #endif

@@ -10,6 +10,7 @@
 #include "base/cursor.h"
 #include "base/errors.h"
 #include "base/limits.h"
+#include "base/proto.h"
 
 #define PACKET_MAGIC_BYTES 4
 
@@ -230,7 +231,7 @@ int packet_to_view(const Vx__Cpg *msg, uint32_t from, uint32_t pid, struct view_
 	case VX__CPG__BODY_PORT_DATA:
 	case VX__CPG__BODY_EXPORTS:
 	case VX__CPG__BODY__NOT_SET:
-	case _VX__CPG__BODY__CASE_IS_INT_SIZE:
+	case ONEOF_INT_SIZE:
 		return -VX_E_PROTO;
 	}
 	return -VX_E_PROTO;

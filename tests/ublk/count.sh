@@ -5,7 +5,6 @@
 # request to a mirrored volume. Emulation distorts times, but not these counts.
 set -eu
 DEVICE=/dev/vx/dsk/local/vol
-FUSE_SWITCH=/sys/module/fuse/parameters/enable_uring
 REQUESTS=4000
 
 measure() {	# measure TITLE read|write DEPTH
@@ -42,7 +41,3 @@ mount -t tracefs tracefs /sys/kernel/tracing
 modprobe loop
 measure_driver ublk ublk
 measure_driver loop loop
-if [ -e $FUSE_SWITCH ]; then
-	echo Y >$FUSE_SWITCH
-	measure_driver loop "loop with FUSE over io_uring"
-fi

@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/fs.h>
-#include <linux/magic.h>
 #include <linux/stat.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,6 +22,7 @@
 #include "base/paths.h"
 #include "base/device/sysfs.h"
 #include "volio/os/io_lock.h"
+#include "volio/os/mounts.h"
 
 static int iodisk_probe_device(struct iodisk *disk, dev_t device)
 {
@@ -49,7 +49,7 @@ static int iodisk_probe_file(struct iodisk *disk, const struct stat *status)
 
 	disk->size = (uint64_t)status->st_size;
 	disk->block = VX_SECTOR;
-	disk->blocks = fstatfs(disk->fd, &system) == 0 && system.f_type == FUSE_SUPER_MAGIC;
+	disk->blocks = fstatfs(disk->fd, &system) == 0 && system.f_type == MOUNTS_FUSE_TYPE;
 	if (statx(disk->fd, "", AT_EMPTY_PATH, STATX_DIOALIGN, &extended) == 0 &&
 	    (extended.stx_mask & STATX_DIOALIGN) != 0 &&
 	    extended.stx_dio_offset_align > VX_SECTOR) {

@@ -112,10 +112,6 @@ static void fuse_mount_run(struct worker_job *job)
 		if (device->mounted) {
 			device->file_system = mounts_device(device->path);
 			device->spare = mount_spare_make(device->path);
-			fuse_queues_free(device->queues); /* of an earlier try */
-			device->queues = device->front->iod->ring_kind == RING_IO_URING
-						 ? fuse_queues_open(device->fd, device->path)
-						 : NULL;
 		} else {
 			place_remove(device->path);
 		}
@@ -219,11 +215,9 @@ static void fuse_gone(struct fuse_device *device)
 	} else if (device->fd >= 0) {
 		close(device->fd);
 	}
-	fuse_queues_free(device->queues);
 	opens_remove_all(&device->front->iod->opens, device->volume, front_fuse.name);
 	if (done == NULL) { /* V66: only its connection has ended */
 		device->server = NULL;
-		device->queues = NULL;
 		device->fd = -1;
 		fuse_begin(device);
 		return;
@@ -341,7 +335,7 @@ static void fuse_mounted(struct worker_job *job)
 		(struct fuse_device *)((char *)job - offsetof(struct fuse_device, job));
 
 	if (job->error == 0 && device->error == 0) {
-		device->error = fuse_server_create(device->volume->vio, device->fd, device->queues,
+		device->error = fuse_server_create(device->volume->vio, device->fd,
 						   fuse_on_ask, device, &device->server);
 		snprintf(device->reason, sizeof(device->reason), "%s", vx_strerror(device->error));
 	} else if (job->error != 0) {

@@ -5,7 +5,6 @@
 
 #include <limits.h>
 
-#include "volio/front/fuse/fuse_queues.h"
 #include "volio/front/fuse/fuse_serve.h"
 #include "volio/volume/volume.h"
 
@@ -29,7 +28,6 @@ struct fuse_device {
 	struct fuse_front *front;
 	struct volume *volume;
 	struct fuse_server *server;
-	struct fuse_queues *queues;
 	enum fuse_state state;
 	struct worker_job job;
 	struct lane_call call;

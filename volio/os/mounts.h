@@ -21,4 +21,7 @@ void mounts_each(const char *process, void (*fn)(void *ctx, const struct mounts_
 /* The device of the mount that has the file; also of one whose server is dead. 0: none. */
 dev_t mounts_device(const char *file);
 
+/* The f_type of FUSE in struct statfs. The headers of RHEL 9 lack FUSE_SUPER_MAGIC. */
+#define MOUNTS_FUSE_TYPE 0x65735546
+
 #endif

@@ -473,9 +473,7 @@ void sync_receive(struct iod *iod, uint32_t from, const uint8_t *data, size_t si
 		verify_receive(iod, msg->verified);
 		break;
 	case VX__IOD_MSG__BODY__NOT_SET:
-#if PROTOBUF_C_VERSION_NUMBER >= 1003000
-	case _VX__IOD_MSG__BODY__CASE_IS_INT_SIZE:
-#endif
+	case ONEOF_INT_SIZE:
 		log_warning(
 			"port v: a message of node %u has a body that this version does not know",
 			from);

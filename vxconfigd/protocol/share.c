@@ -47,7 +47,7 @@ static uint64_t share_rid(const Vx__Record *put)
 		return put->sd->rid;
 	case VX__RECORD__KIND_DG:
 	case VX__RECORD__KIND__NOT_SET:
-	case _VX__RECORD__KIND__CASE_IS_INT_SIZE:
+	case ONEOF_INT_SIZE:
 		break;
 	}
 	return 0;

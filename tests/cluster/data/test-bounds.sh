@@ -12,9 +12,7 @@ VOLUMES=512 REQUESTS=64
 [ -n "${LONG:-}" ] || VOLUMES=64
 BASE_KIB=$((32 * 1024))
 VOLUME_KIB=48	# when idle
-QUEUE_BUFFERS=0	# of FUSE over io_uring, for each volume; they are outside the pool
-! grep -sqx Y /sys/module/fuse/parameters/enable_uring || QUEUE_BUFFERS=$((32 * $(nproc --all)))
-MOST_KIB=$((BASE_KIB + VOLUMES * (VOLUME_KIB + 64 + QUEUE_BUFFERS * 5))) # requests of 4 KiB
+MOST_KIB=$((BASE_KIB + VOLUMES * (VOLUME_KIB + 64)))
 
 ctl() {
 	lab run a timeout 100 "$IODCTL" "$@" --volumes $VOLUMES
@@ -85,7 +83,6 @@ wait_for 300 "no device is left" devices 0
 
 echo "# 200 busy volumes; vxiod locks all that is resident"
 VOLUMES=200 REQUESTS=16
-QUEUES_KIB=$((VOLUMES * QUEUE_BUFFERS * 257))
 check "$VOLUMES volumes are loaded" ctl load --disk /dev/vxdisk/d1 --disk /dev/vxdisk/d2 --len 2048 --no-log --state clean
 wait_for 300 "each has its device" devices $VOLUMES
 check "all are suspended" ctl suspend
@@ -95,10 +92,10 @@ wait_for 600 "large writes wait at each" all_wait
 check "all go on at once" ctl resume
 check "everything was written" wait "$writers"
 echo "# busy: at most $(memory_kib VmHWM) KiB were resident"
-check "V74: vxiod has kept within 512 MiB" memory_is_within VmHWM $((512 * 1024 + QUEUES_KIB))
+check "V74: vxiod has kept within 512 MiB" memory_is_within VmHWM $((512 * 1024))
 check "the load has filled the reserves and most of the pool" test "$(memory_kib VmHWM)" -ge $((300 * 1024))
 wait_for 120 "V76: the memory goes back when the volumes are idle" \
-	memory_is_within VmRSS $((BASE_KIB + VOLUMES * VOLUME_KIB + QUEUES_KIB))
+	memory_is_within VmRSS $((BASE_KIB + VOLUMES * VOLUME_KIB))
 echo "# idle: $(memory_kib VmRSS) KiB are resident"
 check "the volumes still serve I/O" fio_on_all rw=write bs=256k iodepth=4 verify=crc32c verify_state_save=0
 check "the plexes are equal" lab run a cmp /dev/vxdisk/d1 /dev/vxdisk/d2

@@ -11,7 +11,6 @@
 HUNG=16 IDLE=1000
 POOL=$((26 * 24)) RESERVE=4	# the pool as far as one I/O thread gets it
 MOST_IDLE_KIB=$((32 * 1024 + IDLE * 48))
-! grep -sqx Y /sys/module/fuse/parameters/enable_uring || MOST_IDLE_KIB=$((MOST_IDLE_KIB + IDLE * 32 * $(nproc --all)))
 NBD='nbd+unix:///g/v?socket=/run/vxha/nbd.sock'
 
 ctl() {

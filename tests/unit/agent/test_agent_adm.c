@@ -185,6 +185,8 @@ static void teardown_server(void)
 	verb_teardown();
 }
 
+TEST_CASE("talk", .setup = setup_server, .teardown = teardown_server, .timeout_s = 20, .needs_root = true);
+
 START_TEST(startnode)
 {
 	struct adm_options options = { .join_timeout_s = 5 };
@@ -289,6 +291,8 @@ START_TEST(setmaster)
 }
 END_TEST
 
+TEST_CASE("alone", .setup = verb_setup, .teardown = verb_teardown, .needs_root = true);
+
 START_TEST(no_vxclustd)
 {
 	struct adm_options options = { 0 };
@@ -309,26 +313,3 @@ START_TEST(no_vxclustd)
 		 "starts it: crm_mon -1 shows its state\n");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("agent_adm");
-	TCase *talk = tcase_create("talk"), *alone = tcase_create("alone");
-
-	if (geteuid() == 0) {
-		tcase_set_timeout(talk, 20);
-		tcase_add_checked_fixture(talk, setup_server, teardown_server);
-		tcase_add_test(talk, startnode);
-		tcase_add_test(talk, stopnode);
-		tcase_add_test(talk, abortnode_and_preference);
-		tcase_add_test(talk, reinit);
-		tcase_add_test(talk, setmaster);
-		suite_add_tcase(suite, talk);
-		tcase_add_checked_fixture(alone, verb_setup, verb_teardown);
-		tcase_add_test(alone, no_vxclustd);
-		suite_add_tcase(suite, alone);
-	} else {
-		printf("skipped: verbs against a server (needs root for a network namespace)\n");
-	}
-	return suite_run(suite);
-}

@@ -72,7 +72,7 @@ static const struct {
 	{ "soon", 60 }, { "5 days", 60 },  { "PT5", 60 },   { "4000000000h", 86400 },
 };
 
-START_TEST(durations_as_pacemaker_takes_them)
+START_LOOP_TEST(durations_as_pacemaker_takes_them, 0, VX_COUNT_OF(durations))
 {
 	char xml[128];
 
@@ -82,17 +82,3 @@ START_TEST(durations_as_pacemaker_takes_them)
 	ck_assert_uint_eq(cib.fence_timeout_s, durations[_i].seconds);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("agent_cib");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, nodes_with_a_corosync_id);
-	tcase_add_test(all, defaults_are_those_of_pacemaker);
-	tcase_add_test(all, fencing_is_enabled_unless_a_property_says_no);
-	tcase_add_test(all, the_new_name_and_the_main_set_win);
-	tcase_add_loop_test(all, durations_as_pacemaker_takes_them, 0, VX_COUNT_OF(durations));
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

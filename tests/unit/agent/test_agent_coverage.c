@@ -70,7 +70,7 @@ static void methods_make(const char *resources, const char *levels, struct fence
 	ck_assert_int_eq(fence_methods_parse(xml, strlen(xml), out), 0);
 }
 
-START_TEST(methods_are_those_that_leave_the_node_running)
+START_LOOP_TEST(methods_are_those_that_leave_the_node_running, 0, VX_COUNT_OF(configurations))
 {
 	struct fence_methods methods;
 	char text[256] = "";
@@ -125,7 +125,7 @@ static const struct {
 	{ DEVICE("aws", "fence_aws_vpc_net", ""), "/z", 5, "stays attached" },
 };
 
-START_TEST(a_disk_is_covered_if_each_method_lists_it_and_it_is_reserved)
+START_LOOP_TEST(a_disk_is_covered_if_each_method_lists_it_and_it_is_reserved, 0, VX_COUNT_OF(disks))
 {
 	Vx__Reservation reservation = VX__RESERVATION__INIT;
 	struct fence_methods methods;
@@ -172,7 +172,7 @@ static const struct {
 	{ FIXED("one", "a", "7") FIXED("two", "b", "8"), "b", { 0x7, 0x8 }, "key 0x8" },
 };
 
-START_TEST(a_fencing_counts_only_if_the_key_is_gone)
+START_LOOP_TEST(a_fencing_counts_only_if_the_key_is_gone, 0, VX_COUNT_OF(keys))
 {
 	char *node[] = { "a", "b", "c" };
 	const struct fence_cluster cluster = { "lab", node, VX_COUNT_OF(node) };
@@ -223,20 +223,3 @@ START_TEST(the_helper_passes_on_the_whole_reason)
 	ck_assert_str_eq(got.reason, "no  key");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("agent_coverage");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, methods_are_those_that_leave_the_node_running, 0,
-			    VX_COUNT_OF(configurations));
-	tcase_add_test(all, a_configuration_that_is_cut_off_is_an_error);
-	tcase_add_loop_test(all, a_disk_is_covered_if_each_method_lists_it_and_it_is_reserved, 0,
-			    VX_COUNT_OF(disks));
-	tcase_add_loop_test(all, a_fencing_counts_only_if_the_key_is_gone, 0, VX_COUNT_OF(keys));
-	tcase_add_test(all, a_listed_path_that_leads_nowhere_matches_no_disk);
-	tcase_add_test(all, the_helper_passes_on_the_whole_reason);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

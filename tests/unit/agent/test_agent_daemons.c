@@ -153,6 +153,8 @@ static void play_end(const struct play *play)
 
 static const struct adm_options plain = { 0 }, json = { .json = true };
 
+TEST_CASE("all", .setup = verb_setup, .teardown = verb_teardown, .timeout_s = 60, .needs_root = true);
+
 START_TEST(nobody_runs)
 {
 	verb_end(verb_begin(adm_daemons, &plain, NULL), 0, "vxclustd -\nvxconfigd -\nvxiod -\n");
@@ -251,23 +253,3 @@ START_TEST(volumes)
 	play_end(&iod);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("agent_daemons");
-	TCase *all = tcase_create("all");
-
-	if (geteuid() == 0) {
-		tcase_set_timeout(all, 60);
-		tcase_add_checked_fixture(all, verb_setup, verb_teardown);
-		tcase_add_test(all, nobody_runs);
-		tcase_add_test(all, who_hangs);
-		tcase_add_test(all, who_starts);
-		tcase_add_test(all, why_not);
-		tcase_add_test(all, volumes);
-		suite_add_tcase(suite, all);
-	} else {
-		printf("skipped: verbs against a server (needs root for a network namespace)\n");
-	}
-	return suite_run(suite);
-}

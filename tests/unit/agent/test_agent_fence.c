@@ -169,6 +169,16 @@ static void scene_end(struct scene *scene)
 	loop_destroy(scene->loop);
 }
 
+/* The tests start this program as their helper. The C library gives a constructor the arguments. */
+__attribute__((constructor)) static void helper_start(int argc, char **argv)
+{
+	if (argc > 1 && strcmp(argv[1], "fenced") == 0) {
+		exit(helper_main(argv[0]));
+	}
+}
+
+TEST_CASE("fence", .timeout_s = 20);
+
 START_TEST(words_of_the_helper_in_their_order)
 {
 	struct scene scene;
@@ -220,7 +230,7 @@ START_TEST(the_late_answer_to_a_canceled_query_is_ignored)
 }
 END_TEST
 
-START_TEST(a_helper_that_breaks_is_an_error_and_is_replaced)
+START_LOOP_TEST(a_helper_that_breaks_is_an_error_and_is_replaced, 0, 3)
 {
 	static const struct {
 		const char *helper;
@@ -379,27 +389,3 @@ START_TEST(bad_texts_are_refused)
 	}
 }
 END_TEST
-
-int main(int argc, char **argv)
-{
-	if (argc > 1 && strcmp(argv[1], "fenced") == 0) {
-		return helper_main(argv[0]);
-	}
-
-	Suite *suite = suite_create("agent_fence");
-	TCase *test = tcase_create("fence");
-
-	tcase_set_timeout(test, 20);
-	tcase_add_test(test, words_of_the_helper_in_their_order);
-	tcase_add_test(test, the_newest_look_waits);
-	tcase_add_test(test, the_late_answer_to_a_canceled_query_is_ignored);
-	tcase_add_loop_test(test, a_helper_that_breaks_is_an_error_and_is_replaced, 0, 3);
-	tcase_add_test(test, a_helper_that_hangs_is_killed);
-	tcase_add_test(test, a_helper_that_died_is_replaced_unasked);
-	tcase_add_test(test, no_helper_program);
-	tcase_add_test(test, unsafe_none_fences_all);
-	tcase_add_test(test, texts_survive_the_way);
-	tcase_add_test(test, bad_texts_are_refused);
-	suite_add_tcase(suite, test);
-	return suite_run(suite);
-}

@@ -54,7 +54,7 @@ START_TEST(a_stop_that_holds_nothing_up_goes_on_waiting)
 }
 END_TEST
 
-START_TEST(a_stop_gives_way_to_work_that_cannot_begin)
+START_LOOP_TEST(a_stop_gives_way_to_work_that_cannot_begin, 0, 4)
 {
 	static const char *const graph[] = {
 		GRAPH(OWN_STOP ACTION("c", "fs", "Filesystem", "start")),
@@ -70,7 +70,7 @@ START_TEST(a_stop_gives_way_to_work_that_cannot_begin)
 }
 END_TEST
 
-START_TEST(a_shutdown_gives_way_only_to_urgent_work)
+START_LOOP_TEST(a_shutdown_gives_way_only_to_urgent_work, 0, 4)
 {
 	static const char status[] = STATUS(ATTRIBUTE("b", "shutdown", "1798978694") ATTRIBUTE(
 		"c", "fail-count-db#monitor_10000", "1"));
@@ -154,7 +154,7 @@ START_TEST(a_hang_gives_way_although_pacemaker_has_no_work)
 }
 END_TEST
 
-START_TEST(a_hang_in_a_shutdown_gives_way_only_to_urgent_work)
+START_LOOP_TEST(a_hang_in_a_shutdown_gives_way_only_to_urgent_work, 0, 3)
 {
 	static const char status[] = STATUS(ATTRIBUTE("b", "shutdown", "1798978694"));
 	static const char *const graph[] = {
@@ -190,22 +190,3 @@ START_TEST(output_that_is_no_xml_is_no_answer)
 	ck_assert(!transition_parse(STATUS(""), "<transition_graph><synapse>", "b", &transition));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("agent_leave");
-	TCase *test = tcase_create("leave");
-
-	tcase_add_test(test, a_stop_that_holds_nothing_up_goes_on_waiting);
-	tcase_add_loop_test(test, a_stop_gives_way_to_work_that_cannot_begin, 0, 4);
-	tcase_add_loop_test(test, a_shutdown_gives_way_only_to_urgent_work, 0, 4);
-	tcase_add_test(test, a_stop_waits_for_a_node_that_is_starting);
-	tcase_add_test(test, a_stop_waits_for_the_other_stops_only_while_they_can_begin);
-	tcase_add_test(test, only_a_timed_out_transfer_on_a_shared_volume_is_a_hang);
-	tcase_add_test(test, a_hang_gives_way_although_pacemaker_has_no_work);
-	tcase_add_loop_test(test, a_hang_in_a_shutdown_gives_way_only_to_urgent_work, 0, 3);
-	tcase_add_test(test, a_hang_beside_an_application_gives_way_only_as_a_host_does);
-	tcase_add_test(test, output_that_is_no_xml_is_no_answer);
-	suite_add_tcase(suite, test);
-	return suite_run(suite);
-}

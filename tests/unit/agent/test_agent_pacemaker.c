@@ -151,6 +151,8 @@ static void teardown(void)
 
 /* ---- requests ---- */
 
+TEST_CASE("pacemaker", .setup = setup, .teardown = teardown, .timeout_s = 30);
+
 START_TEST(tools_get_the_right_words)
 {
 	write_tool("attrd_updater", "[ \"$2\" != last ] || touch done");
@@ -344,24 +346,3 @@ START_TEST(children_inherit_nothing)
 	ck_assert_str_eq(scene.output, "LC_ALL\nPATH\nVXHA_RUN_DIR\n4\n0000000\n");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("agent_pacemaker");
-	TCase *test = tcase_create("pacemaker");
-
-	tcase_set_timeout(test, 30);
-	tcase_add_checked_fixture(test, setup, teardown);
-	tcase_add_test(test, tools_get_the_right_words);
-	tcase_add_test(test, fencing_follows_the_policy);
-	tcase_add_test(test, a_newer_value_replaces_one_that_waits);
-	tcase_add_test(test, a_slow_attribute_does_not_delay_help);
-	tcase_add_test(test, names_that_are_none);
-	tcase_add_test(test, the_queue_is_bounded);
-	tcase_add_test(test, what_waits_is_started_at_the_end);
-	tcase_add_test(test, fencing_enabled);
-	tcase_add_test(test, ends_of_children);
-	tcase_add_test(test, children_inherit_nothing);
-	suite_add_tcase(suite, test);
-	return suite_run(suite);
-}

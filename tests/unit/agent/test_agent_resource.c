@@ -114,6 +114,8 @@ static void expect(const char *lines)
 	}
 }
 
+TEST_CASE("all", .setup = setup);
+
 START_TEST(daemons_that_do_not_answer)
 {
 	expect("vxiod=running|node=member|reconfiguring=no|mapped=yes|group=enabled|activation=sw");
@@ -213,7 +215,7 @@ START_TEST(a_volume_is_lost_only_if_no_node_has_its_disk)
 }
 END_TEST
 
-START_TEST(a_snapshot_depends_on_its_link)
+START_LOOP_TEST(a_snapshot_depends_on_its_link, 0, 2)
 {
 	static Vx__NodeReport other = VX__NODE_REPORT__INIT, *node_list[] = { &other };
 	static Vx__Link link = VX__LINK__INIT;
@@ -314,23 +316,3 @@ START_TEST(a_missing_device_fails_the_read)
 	ck_assert_int_eq(volume_read("data", "vol1", 10000), -ENOENT);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("agent_resource");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, NULL);
-	tcase_add_test(all, daemons_that_do_not_answer);
-	tcase_add_test(all, states_of_a_group);
-	tcase_add_test(all, states_of_volumes);
-	tcase_add_test(all, the_monitor_reads_again_before_it_fails);
-	tcase_add_test(all, the_monitor_fails_only_if_another_node_is_better_off);
-	tcase_add_test(all, a_missing_device_fails_the_read);
-	tcase_add_test(all, a_hold_is_no_open_and_a_command_stays_on_its_line);
-	tcase_add_test(all, a_volume_is_lost_only_if_no_node_has_its_disk);
-	tcase_add_loop_test(all, a_snapshot_depends_on_its_link, 0, 2);
-	tcase_add_test(all, each_host_of_the_labels_is_named_once);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

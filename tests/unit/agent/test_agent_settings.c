@@ -29,6 +29,8 @@ static const char *at(const char *pointer)
 	return json_pointer_get(facts, pointer, &value) == 0 ? json_object_get_string(value) : "-";
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(corosync_file_gets_the_defaults)
 {
 	settings_corosync_file("# token: 1\ntotem {\n\tcluster_name: demo \r\n\tinterface {\n"
@@ -203,21 +205,3 @@ START_TEST(sbd_is_read)
 	ck_assert_str_eq(at("/disks/0/msgwait_s"), "30");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("agent_settings");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, corosync_file_gets_the_defaults);
-	tcase_add_test(all, corosync_file_may_be_nonsense);
-	tcase_add_test(all, running_corosync_has_the_last_word);
-	tcase_add_test(all, an_empty_cib_gets_the_defaults);
-	tcase_add_test(all, properties_and_fence_devices_are_read);
-	tcase_add_test(all, own_resources_are_read);
-	tcase_add_test(all, monitored_roles_are_read);
-	tcase_add_test(all, sbd_is_read);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

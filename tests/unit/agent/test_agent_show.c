@@ -162,16 +162,3 @@ START_TEST(nodestate_json)
 	free(text);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("agent_show");
-	TCase *test = tcase_create("show");
-
-	tcase_add_test(test, nodestate_text);
-	tcase_add_test(test, nodestate_verbose_text);
-	tcase_add_test(test, nidmap_text);
-	tcase_add_test(test, nodestate_json);
-	suite_add_tcase(suite, test);
-	return suite_run(suite);
-}

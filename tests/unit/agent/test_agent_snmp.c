@@ -128,7 +128,9 @@ static const char *const values[][2] = {
 	{ "", "no object" },
 };
 
-START_TEST(get_finds_the_value)
+TEST_CASE("all", .setup = setup, .teardown = teardown, .timeout_s = 60);
+
+START_LOOP_TEST(get_finds_the_value, 0, VX_COUNT_OF(values))
 {
 	ck_assert_str_eq(get(values[_i][0]), values[_i][1]);
 }
@@ -147,7 +149,7 @@ static const char *const successors[][2] = {
 	{ "5.2", "6.1.2." DG ".1.100" },
 };
 
-START_TEST(get_next_starts_anywhere)
+START_LOOP_TEST(get_next_starts_anywhere, 0, VX_COUNT_OF(successors))
 {
 	struct mib_oid name = oid_of(successors[_i][0]), wanted = oid_of(successors[_i][1]), next;
 	struct mib_value value;
@@ -280,7 +282,7 @@ static void note_line(void *ctx, struct json_object *object)
 	seen[strlen(seen)] = (object != NULL ? value_string(object, "k") : "!")[0];
 }
 
-START_TEST(lines_may_arrive_in_any_pieces)
+START_LOOP_TEST(lines_may_arrive_in_any_pieces, 1, 12)
 {
 	static const char stream[] =
 		"{\"k\":\"a\"}\n\nnoise\n{\"k\":\"cut\n[1]\n{\"k\":\"b\"}\n{\"k\":";
@@ -297,25 +299,3 @@ START_TEST(lines_may_arrive_in_any_pieces)
 	lines_release(&lines);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("agent_snmp");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_set_timeout(all, 60);
-	tcase_add_loop_test(all, get_finds_the_value, 0, VX_COUNT_OF(values));
-	tcase_add_loop_test(all, get_next_starts_anywhere, 0, VX_COUNT_OF(successors));
-	tcase_add_test(all, a_walk_has_each_row_once);
-	tcase_add_test(all, a_thousand_volumes_leave_the_index_of_another_alone);
-	tcase_add_test(all, stale_data_has_no_health);
-	tcase_add_test(all, another_schema_leaves_the_data);
-	tcase_add_test(all, wrong_types_and_long_names_do_no_harm);
-	tcase_add_test(all, long_text_is_cut_between_characters);
-	tcase_add_test(all, an_event_becomes_a_trap);
-	tcase_add_test(all, a_full_queue_drops_its_oldest_traps);
-	tcase_add_loop_test(all, lines_may_arrive_in_any_pieces, 1, 12);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

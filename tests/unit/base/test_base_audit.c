@@ -53,6 +53,8 @@ static Vx__IodReport *kept(void)
 	return report;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(comes_back)
 {
 	Vx__IodReport *report = kept();
@@ -138,17 +140,3 @@ START_TEST(damage_is_left_out)
 	proto_free(kept());
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("base_audit");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, comes_back);
-	tcase_add_test(all, is_bounded);
-	tcase_add_test(all, refusals_leave_what_was_done);
-	tcase_add_test(all, damage_is_left_out);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -25,6 +25,8 @@ static int hang(const void *ctx)
 	return raise(SIGSTOP);
 }
 
+TEST_CASE("all", .timeout_s = 120);
+
 START_TEST(output_and_status_are_kept_apart)
 {
 	struct capture job[] = {
@@ -62,15 +64,3 @@ START_TEST(a_job_that_hangs_is_given_up)
 	capture_free(&job, 1);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("base_capture");
-	TCase *all = tcase_create("all");
-
-	tcase_set_timeout(all, 120);
-	tcase_add_test(all, output_and_status_are_kept_apart);
-	tcase_add_test(all, a_job_that_hangs_is_given_up);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -65,14 +65,3 @@ START_TEST(a_child_has_the_file_that_was_given)
 	ck_assert_ptr_nonnull(strstr(scene.output, line));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("base_child");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, a_child_has_our_files);
-	tcase_add_test(all, a_child_has_the_file_that_was_given);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

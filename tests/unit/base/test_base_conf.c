@@ -80,7 +80,9 @@ static const char *const two_disks[] = {
 	"; disks = /d/c\n// disks = /d/d\n# a comment goes no further \\\ndisks = /d/a /d/b\n\x1a",
 };
 
-START_TEST(forms_of_a_list_give_the_clean_one)
+TEST_CASE("all", .timeout_s = 60);
+
+START_LOOP_TEST(forms_of_a_list_give_the_clean_one, 0, VX_COUNT_OF(two_disks))
 {
 	expect_bytes(two_disks[_i], strlen(two_disks[_i]), CONF_disks, "/d/a /d/b");
 }
@@ -118,7 +120,7 @@ static const struct {
 	{ "dirty_max_mib = 2 GiB", CONF_dirty_max_mib, "2048" },
 };
 
-START_TEST(values_are_cleaned)
+START_LOOP_TEST(values_are_cleaned, 0, VX_COUNT_OF(values))
 {
 	expect_bytes(values[_i].text, strlen(values[_i].text), values[_i].key, values[_i].value);
 }
@@ -155,7 +157,7 @@ static const struct {
 	{ "io_threads = 2s", "may be 0-8" },
 };
 
-START_TEST(ambiguous_forms_are_refused_with_the_cause)
+START_LOOP_TEST(ambiguous_forms_are_refused_with_the_cause, 0, VX_COUNT_OF(refusals))
 {
 	struct conf *conf = NULL;
 
@@ -177,7 +179,7 @@ static const struct {
 	{ "disks = /d/a,b", CONF_disks, "/d/a,b", ":1: disks = /d/a,b: this is read as one path" },
 };
 
-START_TEST(doubtful_forms_get_a_warning)
+START_LOOP_TEST(doubtful_forms_get_a_warning, 0, VX_COUNT_OF(doubts))
 {
 	struct conf *conf = NULL;
 
@@ -195,9 +197,8 @@ static const struct {
 } encodings[] = { { "UTF-16LE", true },	 { "UTF-16BE", true }, { "UTF-16LE", false },
 		  { "UTF-16BE", false }, { "UTF-32LE", true }, { "UTF-32BE", true } };
 
-START_TEST(wide_encodings_are_read)
+START_LOOP_TEST(wide_encodings_are_refused, 0, VX_COUNT_OF(encodings))
 {
-	static const char appended[] = "debug = yes\n";
 	char text[] = BOM "disks = /d/\xc3\xa4\r\n# the end", wide[256];
 	char *in = text + (encodings[_i].mark ? 0 : strlen(BOM)), *out = wide;
 	size_t in_left = strlen(in), out_left = sizeof(wide), length;
@@ -207,10 +208,8 @@ START_TEST(wide_encodings_are_read)
 	ck_assert_uint_eq(iconv(converter, &in, &in_left, &out, &out_left), 0);
 	iconv_close(converter);
 	length = (size_t)(out - wide);
-	expect_bytes(wide, length, CONF_disks, "/d/\xc3\xa4");
-	memcpy(out, appended, sizeof(appended));
-	ck_assert_int_eq(read_bytes(wide, length + strlen(appended), &conf), -EILSEQ);
-	ck_assert_ptr_nonnull(strstr(reason, "save it as UTF-8"));
+	ck_assert_int_eq(read_bytes(wide, length, &conf), -EILSEQ);
+	ck_assert_ptr_nonnull(strstr(reason, "UTF-16 or UTF-32; save it as UTF-8, or convert it with iconv"));
 }
 END_TEST
 
@@ -263,22 +262,3 @@ START_TEST(random_text_is_read_or_refused)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("conf");
-	TCase *all = tcase_create("all");
-
-	tcase_set_timeout(all, 60);
-	tcase_add_loop_test(all, forms_of_a_list_give_the_clean_one, 0, VX_COUNT_OF(two_disks));
-	tcase_add_loop_test(all, values_are_cleaned, 0, VX_COUNT_OF(values));
-	tcase_add_loop_test(all, ambiguous_forms_are_refused_with_the_cause, 0,
-			    VX_COUNT_OF(refusals));
-	tcase_add_loop_test(all, doubtful_forms_get_a_warning, 0, VX_COUNT_OF(doubts));
-	tcase_add_loop_test(all, wide_encodings_are_read, 0, VX_COUNT_OF(encodings));
-	tcase_add_test(all, nul_bytes_hide_nothing);
-	tcase_add_test(all, a_line_has_any_length_and_a_file_a_limit);
-	tcase_add_test(all, random_text_is_read_or_refused);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

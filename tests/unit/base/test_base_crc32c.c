@@ -24,8 +24,10 @@ static uint32_t crc32c_by_bits(uint32_t crc, const uint8_t *byte, size_t length)
 	return ~crc;
 }
 
+TEST_CASE("all", .timeout_s = 60);
+
 /* RFC 3720, B.4 */
-START_TEST(known_vectors)
+START_LOOP_TEST(known_vectors, 0, VX_COUNT_OF(implementations))
 {
 	uint8_t bytes[32];
 
@@ -42,7 +44,7 @@ START_TEST(known_vectors)
 }
 END_TEST
 
-START_TEST(every_alignment_length_and_split)
+START_LOOP_TEST(every_alignment_length_and_split, 0, VX_COUNT_OF(implementations))
 {
 	uint8_t bytes[8192];
 	uint32_t state = 1;
@@ -67,17 +69,3 @@ START_TEST(every_alignment_length_and_split)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("base_crc32c");
-	TCase *all = tcase_create("all");
-
-	printf("crc32c() uses %s\n", crc32c_uses_cpu() ? "the CPU's instruction" : "the table");
-	fflush(stdout);
-	tcase_set_timeout(all, 60);
-	tcase_add_loop_test(all, known_vectors, 0, VX_COUNT_OF(implementations));
-	tcase_add_loop_test(all, every_alignment_length_and_split, 0, VX_COUNT_OF(implementations));
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -169,6 +169,8 @@ static void remount(const char *path, unsigned long flags)
 	ck_assert_int_eq(mount(NULL, path, NULL, MS_REMOUNT | flags, NULL), 0);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown, .timeout_s = 60);
+
 START_TEST(sighup_reopens_the_log)
 {
 	start_daemon();
@@ -319,22 +321,3 @@ START_TEST(the_caller_learns_that_a_rival_took_the_lock_during_the_fork)
 	daemon_end(rival);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("base_daemon");
-	TCase *all = tcase_create("all");
-
-	tcase_set_timeout(all, 60);
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, sighup_reopens_the_log);
-	tcase_add_test(all, the_audit_file_can_be_rotated);
-	tcase_add_test(all, a_failed_reopen_loses_no_line);
-	tcase_add_test(all, a_hung_log_holds_nothing_up);
-	tcase_add_test(all, it_starts_and_runs_on_full_disks);
-	tcase_add_test(all, it_starts_again_on_read_only_disks);
-	tcase_add_test(all, the_oom_killer_is_kept_away);
-	tcase_add_test(all, the_caller_learns_that_a_rival_took_the_lock_during_the_fork);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -70,7 +70,9 @@ static const struct {
 	{ MAP, "/dev/sd1", 0, 0 },
 };
 
-START_TEST(paths_are_counted)
+TEST_CASE("sysfs", .setup = fake_sys_enter);
+
+START_LOOP_TEST(paths_are_counted, 0, sizeof(cases) / sizeof(cases[0]))
 {
 	fake_sys_make(cases[_i].tree);
 
@@ -109,23 +111,9 @@ static const struct {
 	{ MAP, 0 }, { ISCSI("4"), 12 }, { ISCSI("0"), 35 }, { FC("5"), 5 }, { FC("off"), 600 },
 };
 
-START_TEST(the_slowest_path_gives_the_time_of_a_failover)
+START_LOOP_TEST(the_slowest_path_gives_the_time_of_a_failover, 0, sizeof(failovers) / sizeof(failovers[0]))
 {
 	fake_sys_make(failovers[_i].tree);
 	ck_assert_uint_eq(disk_paths_count("/dev/dm-0").failover_s, failovers[_i].seconds);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("base disk paths");
-	TCase *tcase = tcase_create("sysfs");
-
-	tcase_add_checked_fixture(tcase, fake_sys_enter, NULL);
-	tcase_add_loop_test(tcase, paths_are_counted, 0, sizeof(cases) / sizeof(cases[0]));
-	tcase_add_test(tcase, a_map_that_queues_is_noticed);
-	tcase_add_loop_test(tcase, the_slowest_path_gives_the_time_of_a_failover, 0,
-			    sizeof(failovers) / sizeof(failovers[0]));
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -116,7 +116,7 @@ static const struct {
 	{ "disks =", "disks = : may be any text, but not nothing" },
 };
 
-START_TEST(conf_values_are_looked_at)
+START_LOOP_TEST(conf_values_are_looked_at, 0, VX_COUNT_OF(conf_values))
 {
 	struct conf *conf = NULL;
 	char reason[VX_REASON_MAX] = "";
@@ -384,26 +384,3 @@ START_TEST(clones_share_nothing)
 	free(data);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("base_floor");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, errors_have_texts_and_codes);
-	tcase_add_test(all, ids_are_new_each_time);
-	tcase_add_test(all, ids_of_transactions_tell_their_age);
-	tcase_add_test(all, conf_is_read);
-	tcase_add_loop_test(all, conf_values_are_looked_at, 0, VX_COUNT_OF(conf_values));
-	tcase_add_test(all, conf_missing_is_told);
-	tcase_add_test(all, conf_mistakes_are_told);
-	tcase_add_test(all, one_instance);
-	tcase_add_test(all, text_is_escaped);
-	tcase_add_test(all, crc32c_around_its_own_place);
-	tcase_add_test(all, fields_are_little_endian);
-	tcase_add_test(all, fields_are_bounded);
-	tcase_add_test(all, messages_are_cloned);
-	tcase_add_test(all, clones_share_nothing);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -98,6 +98,8 @@ static void ask(struct ipc_call *call, size_t length)
 	free(text);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown, .timeout_s = 60);
+
 START_TEST(packets_of_every_size)
 {
 	static const size_t sizes[] = { 0,     1,     100,    49000,   49140,
@@ -399,6 +401,12 @@ static int open_as(gid_t primary, gid_t supplementary)
 	return rc;
 }
 
+TEST_CASE("apart", .setup = setup_apart, .teardown = teardown, .timeout_s = 60);
+
+TEST_AGAIN(packets_of_every_size);
+TEST_AGAIN(slow_reader_loses_nothing);
+TEST_AGAIN(server_dies);
+
 START_TEST(only_the_group_is_admitted)
 {
 	ck_assert_int_eq(open_as(SOME_USER, SOME_USER), -EACCES);
@@ -463,37 +471,3 @@ START_TEST(the_wait_for_a_stopped_server_can_be_ended)
 	ck_assert_int_eq(lowest_free_fd(), free_fd);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("base_ipc");
-	TCase *all = tcase_create("all");
-	TCase *apart = tcase_create("apart");
-
-	tcase_set_timeout(all, 60);
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, packets_of_every_size);
-	tcase_add_test(all, no_packet_without_bound);
-	tcase_add_test(all, slow_reader_loses_nothing);
-	tcase_add_test(all, nonsense_disconnects);
-	tcase_add_test(all, nobody_serves);
-	tcase_add_test(all, server_dies);
-	tcase_add_test(all, no_room_for_a_connection);
-	tcase_add_test(all, a_server_is_root_or_the_same_user);
-	tcase_add_test(all, a_daemon_waits_for_a_server_of_root);
-	tcase_add_test(all, server_hangs);
-	tcase_add_test(all, client_connects_again);
-	suite_add_tcase(suite, all);
-	tcase_set_timeout(apart, 60);
-	tcase_add_checked_fixture(apart, setup_apart, teardown);
-	tcase_add_test(apart, packets_of_every_size);
-	tcase_add_test(apart, slow_reader_loses_nothing);
-	tcase_add_test(apart, server_dies);
-	tcase_add_test(apart, only_the_group_is_admitted);
-	tcase_add_test(apart, the_server_of_another_user_is_not_trusted);
-	tcase_add_test(apart, the_file_of_a_killed_server_is_replaced);
-	tcase_add_test(apart, closed_connections_are_not_counted);
-	tcase_add_test(apart, the_wait_for_a_stopped_server_can_be_ended);
-	suite_add_tcase(suite, apart);
-	return suite_run(suite);
-}

@@ -51,7 +51,7 @@ static const struct {
 	{ "level-2.package", "", CONF_LEVEL_NEW, CONF_LEVEL_NEW },
 };
 
-START_TEST(a_start_is_judged_by_the_key_and_the_state)
+START_LOOP_TEST(a_start_is_judged_by_the_key_and_the_state, 0, VX_COUNT_OF(starts))
 {
 	char directory[TEMP_PATH_MAX];
 
@@ -67,14 +67,3 @@ START_TEST(a_start_is_judged_by_the_key_and_the_state)
 	temp_folder_remove(directory);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("base level");
-	TCase *tcase = tcase_create("level");
-
-	tcase_add_loop_test(tcase, a_start_is_judged_by_the_key_and_the_state, 0,
-			    VX_COUNT_OF(starts));
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -195,7 +195,9 @@ static const struct {
 #endif
 };
 
-START_TEST(every_end_is_told)
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
+START_LOOP_TEST(every_end_is_told, 0, (int)(sizeof(end) / sizeof(end[0])))
 {
 	ck_assert_int_eq(daemon_ends(end[_i].how), end[_i].signal);
 	ck_assert(end[_i].heap || file_has("log", "line 99 of the daemon's life"));
@@ -236,15 +238,3 @@ START_TEST(the_starter_is_told)
 	ck_assert(file_has("log", "later"));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("base_log");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_loop_test(all, every_end_is_told, 0, (int)(sizeof(end) / sizeof(end[0])));
-	tcase_add_test(all, the_starter_is_told);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

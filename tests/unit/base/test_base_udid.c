@@ -80,7 +80,7 @@ static void tree_add(const char *root, const char *name, const char *text)
 	ck_assert(file != NULL && fputs(text, file) >= 0 && fclose(file) == 0);
 }
 
-START_TEST(devices_are_identified)
+START_LOOP_TEST(devices_are_identified, 0, VX_COUNT_OF(devices))
 {
 	char root[TEMP_PATH_MAX];
 	char dir[PATH_MAX];
@@ -102,7 +102,7 @@ START_TEST(devices_are_identified)
 END_TEST
 
 /* Only NVMe says by this limit that it stores zeroes; loop and others leave it at 0 in any case. */
-START_TEST(nvme_without_deallocate_gets_no_holes)
+START_LOOP_TEST(nvme_without_deallocate_gets_no_holes, 0, 4)
 {
 	static const char *const limits[][2] = {
 		{ "nvme0n1/queue/write_zeroes_unmap_max_bytes", "0\n" },
@@ -122,14 +122,3 @@ START_TEST(nvme_without_deallocate_gets_no_holes)
 	temp_folder_remove(root);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("udid");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, devices_are_identified, 0, VX_COUNT_OF(devices));
-	tcase_add_loop_test(all, nvme_without_deallocate_gets_no_holes, 0, 4);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

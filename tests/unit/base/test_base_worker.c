@@ -76,6 +76,8 @@ static void release(void)
 	ck_assert_int_eq(write(hold[1], "x", 1), 1);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(hung_queue_holds_only_itself)
 {
 	struct test_job job[40];
@@ -145,17 +147,3 @@ START_TEST(end_waits_for_what_is_queued)
 	ck_assert_int_eq(jobs_done, 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("base_worker");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, hung_queue_holds_only_itself);
-	tcase_add_test(all, jobs_without_a_queue_wait_for_none);
-	tcase_add_test(all, too_many_jobs_are_refused);
-	tcase_add_test(all, end_waits_for_what_is_queued);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -76,7 +76,7 @@ static const struct {
 	{ "snapshot v cachesize=1m", "vxha has no space-optimized snapshots in this command" },
 };
 
-START_TEST(spellings_are_translated)
+START_LOOP_TEST(spellings_are_translated, 0, VX_COUNT_OF(accepted))
 {
 	char *text = translate(accepted[_i].typed);
 
@@ -85,7 +85,7 @@ START_TEST(spellings_are_translated)
 }
 END_TEST
 
-START_TEST(conflicts_and_missing_features_are_refused)
+START_LOOP_TEST(conflicts_and_missing_features_are_refused, 0, VX_COUNT_OF(refused))
 {
 	char *text = translate(refused[_i].typed);
 
@@ -93,15 +93,3 @@ START_TEST(conflicts_and_missing_features_are_refused)
 	free(text);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd_assist_words");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, spellings_are_translated, 0, VX_COUNT_OF(accepted));
-	tcase_add_loop_test(all, conflicts_and_missing_features_are_refused, 0,
-			    VX_COUNT_OF(refused));
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

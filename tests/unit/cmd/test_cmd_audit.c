@@ -84,20 +84,13 @@ static const struct {
 	{ "vxdctl -g old audit", "vxdctl-audit-old" },
 };
 
-START_TEST(one_list)
+START_LOOP_TEST(one_list, 0, VX_COUNT_OF(cases))
 {
 	sample_case(vxdctl_run, answer_audit, cases[_i].line, cases[_i].golden, 0);
 }
 END_TEST
 
-int main(void)
+__attribute__((constructor)) static void use_utc(void)
 {
 	setenv("TZ", "UTC", 1); /* times in golden files */
-
-	Suite *suite = suite_create("cmd_audit");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, one_list, 0, VX_COUNT_OF(cases));
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
 }

@@ -308,7 +308,7 @@ static char *print(const struct json_object *report, bool json, bool quiet, int 
 	return text;
 }
 
-START_TEST(each_case_has_its_findings)
+START_LOOP_TEST(each_case_has_its_findings, 0, VX_COUNT_OF(cases))
 {
 	struct json_object *report = judge(cases[_i].changes);
 	char found[1024] = "";
@@ -367,15 +367,3 @@ START_TEST(a_long_list_of_names_is_cut_between_names)
 	ck_assert_str_eq(names.text + strlen(names.text) - strlen(", node, ..."), ", node, ...");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd_check");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, each_case_has_its_findings, 0, VX_COUNT_OF(cases));
-	tcase_add_test(all, quiet_json_has_only_what_is_not_ok);
-	tcase_add_test(all, a_long_list_of_names_is_cut_between_names);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

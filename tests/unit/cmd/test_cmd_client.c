@@ -73,6 +73,8 @@ static void answer_done(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned int 
 	sample_send(peer, msg->cookie, &reply);
 }
 
+TEST_CASE("client", .timeout_s = 30);
+
 START_TEST(test_max_size)
 {
 	type(vxassist_run, answer_done, "vxassist -g data maxsize");
@@ -106,7 +108,7 @@ static void answer_severity(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned 
 	send_message(peer, msg->cookie, (Vx__Severity)atoi(msg->request->operand[0]), 0, "text");
 }
 
-START_TEST(test_severity)
+START_LOOP_TEST(test_severity, 0, 5)
 {
 	static const char *const word[] = { "INFO", "NOTICE", "WARNING", "ERROR", "FATAL ERROR" };
 	char line[64], expected[64];
@@ -449,31 +451,3 @@ START_TEST(test_output_cannot_be_written)
 	free(text);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd client");
-	TCase *tcase = tcase_create("client");
-
-	tcase_set_timeout(tcase, 30);
-	tcase_add_test(tcase, test_max_size);
-	tcase_add_test(tcase, test_refused);
-	tcase_add_loop_test(tcase, test_severity, 0, 5);
-	tcase_add_test(tcase, test_no_daemon);
-	tcase_add_test(tcase, test_progress);
-	tcase_add_test(tcase, test_broken_committed);
-	tcase_add_test(tcase, test_broken_aborted);
-	tcase_add_test(tcase, test_unknown_stays_unknown);
-	tcase_add_test(tcase, test_unknown_why);
-	tcase_add_test(tcase, test_died);
-	tcase_add_test(tcase, test_no_answer);
-	tcase_add_test(tcase, test_not_a_reply);
-	tcase_add_test(tcase, test_interrupted);
-	tcase_add_test(tcase, test_ignored_signal);
-	tcase_add_test(tcase, test_interrupted_early);
-	tcase_add_test(tcase, test_waits);
-	tcase_add_test(tcase, test_no_access);
-	tcase_add_test(tcase, test_output_cannot_be_written);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -209,7 +209,7 @@ static const struct {
 	{ &vxdg_tool, "vxdg -s init data d1=sdb d2=", 2, SAY_MEDIA_WORD },
 };
 
-START_TEST(test_mistake)
+START_LOOP_TEST(test_mistake, 0, VX_COUNT_OF(mistakes))
 {
 	char number[32];
 
@@ -235,7 +235,7 @@ static const struct {
 	{ &vxdctl_tool, "vxdctl frobnicate", "unknown operation (mode, " },
 };
 
-START_TEST(test_verb_is_suggested)
+START_LOOP_TEST(test_verb_is_suggested, 0, VX_COUNT_OF(unknown_verbs))
 {
 	ck_assert_int_eq(type(unknown_verbs[_i].tool, unknown_verbs[_i].line), 1);
 	ck_assert_msg(strstr(err_text, unknown_verbs[_i].advice) != NULL, "%s", err_text);
@@ -361,27 +361,3 @@ START_TEST(test_message_numbers_are_unique)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd command");
-	TCase *tcase = tcase_create("command");
-
-	tcase_add_test(tcase, test_init_keeps_media_words);
-	tcase_add_test(tcase, test_attributes_and_operands);
-	tcase_add_test(tcase, test_options_anywhere_and_joined);
-	tcase_add_test(tcase, test_letter_of_the_original_is_no_dry_run);
-	tcase_add_test(tcase, test_extra_options);
-	tcase_add_test(tcase, test_letters_that_mean_something_else);
-	tcase_add_test(tcase, test_unknown_verb);
-	tcase_add_loop_test(tcase, test_mistake, 0, VX_COUNT_OF(mistakes));
-	tcase_add_loop_test(tcase, test_verb_is_suggested, 0, VX_COUNT_OF(unknown_verbs));
-	tcase_add_test(tcase, test_empty_word_and_too_many);
-	tcase_add_test(tcase, test_numbers);
-	tcase_add_test(tcase, test_long_and_negative_words);
-	tcase_add_test(tcase, test_messages_show_control_bytes);
-	tcase_add_test(tcase, test_transaction_ids_differ);
-	tcase_add_test(tcase, test_message_numbers_are_unique);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

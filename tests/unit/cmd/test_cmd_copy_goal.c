@@ -34,7 +34,7 @@ static const struct {
 	{ "vxvol", "resync", 1, 0, ON, ACTIVE, VX__VOL_STATE__VOL_NEEDSYNC, COPY_RESYNC_FAILED },
 };
 
-START_TEST(the_records_decide)
+START_LOOP_TEST(the_records_decide, 0, VX_COUNT_OF(cases))
 {
 	char *operand[] = { "v", "p" };
 	Vx__Request request = VX__REQUEST__INIT;
@@ -72,13 +72,3 @@ START_TEST(the_records_decide)
 	operations_clear(&reply);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd_copy_goal");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, the_records_decide, 0, VX_COUNT_OF(cases));
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

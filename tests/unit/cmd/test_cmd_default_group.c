@@ -64,7 +64,7 @@ static const struct {
 	{ &vxdg_tool, "vxdg rmdisk sdc", "dg2", "", false },
 };
 
-START_TEST(test_group_of_the_object)
+START_LOOP_TEST(test_group_of_the_object, 0, VX_COUNT_OF(cases))
 {
 	struct scene_group group[2];
 	Vx__GroupInfo *infos[] = { &group[0].info, &group[1].info };
@@ -96,13 +96,3 @@ START_TEST(test_group_of_the_object)
 	free(line);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd default group");
-	TCase *tcase = tcase_create("default group");
-
-	tcase_add_loop_test(tcase, test_group_of_the_object, 0, VX_COUNT_OF(cases));
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -91,6 +91,8 @@ static void path_check(const char *name, const char *controller, bool enabled)
 	ck_assert_int_eq(hardware.path[i].enabled, enabled);
 }
 
+TEST_CASE("sysfs", .setup = tree_enter, .teardown = tree_leave);
+
 START_TEST(test_map_has_each_path_once)
 {
 	map_make("mpath-3600a");
@@ -168,7 +170,7 @@ START_TEST(test_paths_are_limited)
 }
 END_TEST
 
-START_TEST(test_file_has_one_path)
+START_LOOP_TEST(test_file_has_one_path, 0, 2)
 {
 	Vx__DiskInfo disk = VX__DISK_INFO__INIT;
 
@@ -181,19 +183,3 @@ START_TEST(test_file_has_one_path)
 	path_check("d1", "c-", _i == 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd disk hardware");
-	TCase *tcase = tcase_create("sysfs");
-
-	tcase_add_checked_fixture(tcase, tree_enter, tree_leave);
-	tcase_add_test(tcase, test_map_has_each_path_once);
-	tcase_add_test(tcase, test_other_map_is_its_own_path);
-	tcase_add_test(tcase, test_partition_has_the_path_of_its_disk);
-	tcase_add_test(tcase, test_nvme_namespace_has_a_path_for_each_controller);
-	tcase_add_test(tcase, test_paths_are_limited);
-	tcase_add_loop_test(tcase, test_file_has_one_path, 0, 2);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -6,6 +6,8 @@
 #include "tests/unit/lib/suite.h"
 #include "vxconfigd/cmd/volume/file_system.h"
 
+TEST_CASE("device", .setup = fake_sys_enter);
+
 START_TEST(the_report_of_vxiod_outranks_the_version_of_the_kernel)
 {
 	struct file_system fs = { .device = "/dev/loop0" };
@@ -19,14 +21,3 @@ START_TEST(the_report_of_vxiod_outranks_the_version_of_the_kernel)
 	ck_assert(file_system_device_grows_in_use(&fs));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd file system");
-	TCase *tcase = tcase_create("device");
-
-	tcase_add_checked_fixture(tcase, fake_sys_enter, NULL);
-	tcase_add_test(tcase, the_report_of_vxiod_outranks_the_version_of_the_kernel);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -96,15 +96,3 @@ START_TEST(a_file_and_a_dumb_terminal_get_no_bars)
 	expect_screen("");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd progress bars");
-	TCase *tcase = tcase_create("bars");
-
-	tcase_add_test(tcase, a_bar_is_redrawn_in_place_and_erased_at_the_end);
-	tcase_add_test(tcase, the_bars_fit_a_small_terminal);
-	tcase_add_test(tcase, a_file_and_a_dumb_terminal_get_no_bars);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

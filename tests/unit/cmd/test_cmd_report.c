@@ -123,7 +123,9 @@ static const struct {
 	{ answer_nothing, "vxstat -r", "empty" },
 };
 
-START_TEST(test_stats)
+TEST_CASE("report", .timeout_s = 30);
+
+START_LOOP_TEST(test_stats, 0, VX_COUNT_OF(stats))
 {
 	type(vxstat_run, stats[_i].answer, stats[_i].line);
 	ck_assert_int_eq(result.exit_code, 0);
@@ -418,7 +420,7 @@ static const struct {
 	{ answer_tasks, "vxtask -w 1 monitor 162", "vxtask-monitor" },
 };
 
-START_TEST(test_tasks)
+START_LOOP_TEST(test_tasks, 0, VX_COUNT_OF(tasks))
 {
 	type(vxtask_run, tasks[_i].answer, tasks[_i].line);
 	ck_assert_int_eq(result.exit_code, 0);
@@ -427,19 +429,3 @@ START_TEST(test_tasks)
 	sample_result_free(&result);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd report");
-	TCase *tcase = tcase_create("report");
-
-	tcase_set_timeout(tcase, 30);
-	tcase_add_loop_test(tcase, test_stats, 0, VX_COUNT_OF(stats));
-	tcase_add_test(tcase, test_stats_of_a_missing_node);
-	tcase_add_test(tcase, test_intervals);
-	tcase_add_test(tcase, test_intervals_while_a_node_goes_and_comes);
-	tcase_add_test(tcase, test_between);
-	tcase_add_loop_test(tcase, test_tasks, 0, VX_COUNT_OF(tasks));
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

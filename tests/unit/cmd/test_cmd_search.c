@@ -95,7 +95,9 @@ static const char *const searches[][2] = {
 	{ "v_mode == 0600 && kstate == DISABLED", "apps" },
 };
 
-START_TEST(a_pattern_selects_records)
+TEST_CASE("all", .setup = setup, .timeout_s = 60);
+
+START_LOOP_TEST(a_pattern_selects_records, 0, VX_COUNT_OF(searches))
 {
 	ck_assert_pstr_eq(search(searches[_i][0]), searches[_i][1]);
 }
@@ -113,7 +115,7 @@ static const char *const formats[][3] = {
 	{ "size:%len", "d1", "size:2031616\n" },
 };
 
-START_TEST(a_format_prints_fields)
+START_LOOP_TEST(a_format_prints_fields, 0, VX_COUNT_OF(formats))
 {
 	ck_assert_pstr_eq(formatted(formats[_i][0], formats[_i][1]), formats[_i][2]);
 }
@@ -144,7 +146,7 @@ static const struct {
 	{ false, "5%", 2, "percent sign" },
 };
 
-START_TEST(a_mistake_is_refused_with_its_position)
+START_LOOP_TEST(a_mistake_is_refused_with_its_position, 0, VX_COUNT_OF(mistakes))
 {
 	const char *text = mistakes[_i].text;
 
@@ -245,22 +247,3 @@ START_TEST(a_name_selects_what_shares_its_subdisks)
 	ck_assert_str_eq(shown, "p:vol1-03 v:vol1 p:old-01 p:vol1-02 s:d2-01 d:d2 ");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd_search");
-	TCase *all = tcase_create("all");
-
-	tcase_set_timeout(all, 60);
-	tcase_add_checked_fixture(all, setup, NULL);
-	tcase_add_loop_test(all, a_pattern_selects_records, 0, VX_COUNT_OF(searches));
-	tcase_add_loop_test(all, a_format_prints_fields, 0, VX_COUNT_OF(formats));
-	tcase_add_loop_test(all, a_mistake_is_refused_with_its_position, 0, VX_COUNT_OF(mistakes));
-	tcase_add_test(all, long_text_is_refused);
-	tcase_add_test(all, damaged_text_is_refused_or_works);
-	tcase_add_test(all, the_text_of_users_stays_text);
-	tcase_add_test(all, lengths_have_units);
-	tcase_add_test(all, a_name_selects_what_shares_its_subdisks);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -251,13 +251,15 @@ static const struct {
 	{ vxdctl_run, answer_mode, "vxdctl -c mode --json", "vxdctl-mode-json", 0 },
 };
 
-START_TEST(test_case)
+TEST_CASE("show", .timeout_s = 30);
+
+START_LOOP_TEST(test_case, 0, VX_COUNT_OF(cases))
 {
 	sample_case(cases[_i].run, cases[_i].answer, cases[_i].line, cases[_i].golden, cases[_i].exit_code);
 }
 END_TEST
 
-START_TEST(test_mode)
+START_LOOP_TEST(test_mode, 0, VX_COUNT_OF(modes))
 {
 	struct sample_server server;
 	struct sample_result result;
@@ -358,7 +360,7 @@ START_TEST(test_json_is_utf8)
 }
 END_TEST
 
-START_TEST(test_unknown)
+START_LOOP_TEST(test_unknown, 0, VX_COUNT_OF(unknowns))
 {
 	struct sample_server server;
 	struct sample_result result;
@@ -442,7 +444,7 @@ static const struct {
 #undef UTILITY_ROW
 };
 
-START_TEST(test_help)
+START_LOOP_TEST(test_help, 0, VX_COUNT_OF(utilities))
 {
 	const struct tool *tool = utilities[_i].tool;
 	char line[64];
@@ -471,7 +473,7 @@ START_TEST(test_help)
 END_TEST
 
 /* The manual page knows every verb, attribute and option, by the names of the table. */
-START_TEST(test_manual_page)
+START_LOOP_TEST(test_manual_page, 0, VX_COUNT_OF(utilities))
 {
 	const struct tool *tool = utilities[_i].tool;
 	static char page[65536];
@@ -498,7 +500,7 @@ START_TEST(test_manual_page)
 }
 END_TEST
 
-START_TEST(test_version_and_words)
+START_LOOP_TEST(test_version_and_words, 0, VX_COUNT_OF(utilities))
 {
 	const struct tool *tool = utilities[_i].tool;
 	char line[64], expected[64];
@@ -518,23 +520,7 @@ START_TEST(test_version_and_words)
 }
 END_TEST
 
-int main(void)
+__attribute__((constructor)) static void use_utc(void)
 {
 	setenv("TZ", "UTC", 1); /* times in golden files */
-
-	Suite *suite = suite_create("cmd show");
-	TCase *tcase = tcase_create("show");
-
-	tcase_set_timeout(tcase, 30);
-	tcase_add_loop_test(tcase, test_case, 0, VX_COUNT_OF(cases));
-	tcase_add_loop_test(tcase, test_mode, 0, VX_COUNT_OF(modes));
-	tcase_add_test(tcase, test_no_device);
-	tcase_add_test(tcase, test_json_is_utf8);
-	tcase_add_loop_test(tcase, test_unknown, 0, VX_COUNT_OF(unknowns));
-	tcase_add_test(tcase, test_large_group);
-	tcase_add_loop_test(tcase, test_help, 0, VX_COUNT_OF(utilities));
-	tcase_add_loop_test(tcase, test_manual_page, 0, VX_COUNT_OF(utilities));
-	tcase_add_loop_test(tcase, test_version_and_words, 0, VX_COUNT_OF(utilities));
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
 }

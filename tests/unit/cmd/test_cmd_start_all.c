@@ -96,6 +96,8 @@ static void answer_yes(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned int c
 	send_yes(peer, msg);
 }
 
+TEST_CASE("start_all", .timeout_s = 30);
+
 START_TEST(test_all_at_once)
 {
 	type(answer_yes, "vxvol -g data startall");
@@ -220,19 +222,3 @@ START_TEST(test_no_volume_is_to_blame)
 	check(20, "", "vxha vxvol ERROR V-80-1-1045 try again\n");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd start_all");
-	TCase *tcase = tcase_create("start_all");
-
-	tcase_set_timeout(tcase, 30);
-	tcase_add_test(tcase, test_all_at_once);
-	tcase_add_test(tcase, test_a_volume_without_a_plex_is_skipped);
-	tcase_add_test(tcase, test_one_is_refused);
-	tcase_add_test(tcase, test_one_has_no_plex);
-	tcase_add_test(tcase, test_too_large);
-	tcase_add_test(tcase, test_no_volume_is_to_blame);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

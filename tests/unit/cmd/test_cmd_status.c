@@ -156,6 +156,8 @@ static void set_paths(size_t disk, Vx__PathState on_a, Vx__PathState on_b)
 	group->health[disk]->path[1]->state = on_b;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(a_disk_fails_only_if_every_member_has_lost_it)
 {
 	ck_assert_str_eq(problems("ok"), "");
@@ -487,32 +489,3 @@ START_TEST(a_full_queue_counts_what_it_drops)
 	event_queue_free(queue);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd_status");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, a_disk_fails_only_if_every_member_has_lost_it);
-	tcase_add_test(all, a_path_that_is_not_reported_keeps_its_state);
-	tcase_add_test(all, a_path_that_heals_while_its_node_is_out_is_reported);
-	tcase_add_test(all, a_node_without_any_mirror_is_critical);
-	tcase_add_test(all, a_removed_disk_is_back_only_when_it_is_replaced);
-	tcase_add_test(all, what_happens_while_vxconfigd_hangs_is_reported_afterwards);
-	tcase_add_test(all, a_mirror_that_cannot_be_detached_holds_up_writes);
-	tcase_add_test(all, a_restarted_vxconfigd_has_deported_nothing);
-	tcase_add_test(all, the_loss_of_the_master_and_of_quorum);
-	tcase_add_test(all, only_a_cluster_node_needs_vxclustd);
-	tcase_add_test(all, fencing_that_is_off_is_a_warning);
-	tcase_add_test(all, a_wrong_conf_is_named_also_when_it_has_kept_the_node_out);
-	tcase_add_test(all, a_file_system_for_one_host_is_mounted_on_two);
-	tcase_add_test(all, backups_fail_grow_old_and_are_half_restored);
-	tcase_add_test(all, a_stopped_volume_without_a_usable_mirror_is_critical);
-	tcase_add_test(all, the_remedy_names_the_disk_of_the_failed_plex);
-	tcase_add_test(all, each_committed_change_has_one_event);
-	tcase_add_test(all, labels_are_escaped_and_buckets_are_cumulative);
-	tcase_add_test(all, a_full_queue_counts_what_it_drops);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -138,6 +138,8 @@ static enum outcome default_group_use(void)
 	return strcmp(name, "Jdata2") == 0 ? RIGHT : WRONG;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown, .timeout_s = TIMEOUT_S);
+
 /* The site and the identity of a host have this form too. */
 START_TEST(a_value_is_right_or_refused)
 {
@@ -372,7 +374,7 @@ static enum outcome chain_use(void)
 	return outcome;
 }
 
-START_TEST(a_manifest_is_right_or_refused)
+START_LOOP_TEST(a_manifest_is_right_or_refused, 0, 2)
 {
 	chain_make(3, _i == 1);
 	file_damage("000002/backup.json", 0, chain_use);
@@ -491,21 +493,3 @@ START_TEST(a_long_chain_of_an_old_release_is_restored)
 	run_close(&run);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("stored files");
-	TCase *cases = tcase_create("all");
-
-	tcase_add_checked_fixture(cases, setup, teardown);
-	tcase_set_timeout(cases, TIMEOUT_S);
-	tcase_add_test(cases, a_value_is_right_or_refused);
-	tcase_add_test(cases, notes_are_right_or_refused);
-	tcase_add_test(cases, a_configuration_is_right_or_refused);
-	tcase_add_loop_test(cases, a_manifest_is_right_or_refused, 0, 2);
-	tcase_add_test(cases, an_image_is_right_or_refused);
-	tcase_add_test(cases, a_job_is_right_or_refused);
-	tcase_add_test(cases, a_long_chain_of_an_old_release_is_restored);
-	suite_add_tcase(suite, cases);
-	return suite_run(suite);
-}

@@ -112,7 +112,7 @@ static const struct {
 	{ "vxtask pause slow=1 33", 2, "", "1022 slow: unknown attribute" },
 };
 
-START_TEST(test_command)
+START_LOOP_TEST(test_command, 0, sizeof(commands) / sizeof(commands[0]))
 {
 	sample_server_start(&server, answer);
 	result = sample_type(vxtask_run, commands[_i].line, server.service);
@@ -158,14 +158,3 @@ START_TEST(equal_resyncs_are_told_apart_by_their_ids)
 	free(row);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd task");
-	TCase *tcase = tcase_create("task");
-
-	tcase_add_loop_test(tcase, test_command, 0, sizeof(commands) / sizeof(commands[0]));
-	tcase_add_test(tcase, equal_resyncs_are_told_apart_by_their_ids);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

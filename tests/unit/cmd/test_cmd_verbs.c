@@ -27,7 +27,7 @@ static void assert_listed(const struct verb *verb, const char *words, const char
 	}
 }
 
-START_TEST(the_options_of_a_row_exist)
+START_LOOP_TEST(the_options_of_a_row_exist, 0, VX_COUNT_OF(tools))
 {
 	const struct tool *tool = tools[_i];
 	char names[1024] = "";
@@ -78,7 +78,7 @@ static const struct {
 	{ "dry-run", VERB_vxvol_setlen, true },
 };
 
-START_TEST(a_row_decides_on_the_flags)
+START_LOOP_TEST(a_row_decides_on_the_flags, 0, VX_COUNT_OF(flags))
 {
 	Vx__Request request = request_of_verb(flags[_i].verb);
 	char *flag = flags[_i].flag;
@@ -89,15 +89,3 @@ START_TEST(a_row_decides_on_the_flags)
 			 flags[_i].is_taken ? NULL : flag);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd_verbs");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, the_options_of_a_row_exist, 0, VX_COUNT_OF(tools));
-	tcase_add_test(all, the_attributes_of_a_planner_have_types);
-	tcase_add_loop_test(all, a_row_decides_on_the_flags, 0, VX_COUNT_OF(flags));
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -206,15 +206,3 @@ START_TEST(test_json)
 	sample_result_free(&result);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cmd verify");
-	TCase *tcase = tcase_create("verify");
-
-	tcase_add_test(tcase, test_result);
-	tcase_add_test(tcase, test_no_result);
-	tcase_add_test(tcase, test_json);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

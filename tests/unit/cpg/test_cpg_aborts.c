@@ -25,6 +25,8 @@ static void teardown(void)
 	temp_folder_remove(folder);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(the_first_ones_join_at_once)
 {
 	char reason[VX_REASON_MAX] = "";
@@ -86,16 +88,3 @@ START_TEST(damage_is_none)
 	ck_assert(!aborts_hold(reason));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_aborts");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, the_first_ones_join_at_once);
-	tcase_add_test(all, a_clean_leave_forgets);
-	tcase_add_test(all, damage_is_none);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -17,6 +17,8 @@ static void answer(uint32_t at, int error)
 	deliver(at, &event);
 }
 
+TEST_CASE("all", .setup = world_setup, .teardown = world_teardown);
+
 /* Nobody stops, nobody gets a new view; it is out, and told why. */
 START_TEST(unfit_one_freezes_nobody)
 {
@@ -165,20 +167,3 @@ START_TEST(master_lost_while_it_looks)
 	expect_view(2, 3);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_admit");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, world_setup, world_teardown);
-	tcase_add_test(all, unfit_one_freezes_nobody);
-	tcase_add_test(all, who_left_asks_again);
-	tcase_add_test(all, reason_that_may_pass);
-	tcase_add_test(all, slow_look);
-	tcase_add_test(all, who_does_not_ask);
-	tcase_add_test(all, two_at_a_time);
-	tcase_add_test(all, master_lost_while_it_looks);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

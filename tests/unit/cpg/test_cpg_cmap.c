@@ -21,13 +21,3 @@ START_TEST(a_name_is_never_cut)
 	ck_assert_msg(strstr(reason, "has 64 bytes") != NULL, "%s", reason);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_cmap");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, a_name_is_never_cut);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

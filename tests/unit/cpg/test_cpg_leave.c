@@ -16,6 +16,8 @@ static void say(uint32_t id, const struct view_event *event)
 	deliver(id, &copy);
 }
 
+TEST_CASE("all", .setup = world_setup, .teardown = world_teardown);
+
 /* R12: a leave is cancelled by vxiod's word: it may have let go already */
 START_TEST(leave_is_cancelled_in_time)
 {
@@ -69,7 +71,7 @@ static void expect_all_gone(void)
 }
 
 /* R12: one of them is the last: it says on the copies that nobody is left, and the next start waits for nobody. */
-START_TEST(all_leave_at_once)
+START_LOOP_TEST(all_leave_at_once, 0, 4)
 {
 	w->always_quorate = true;
 	three_today();
@@ -107,7 +109,7 @@ END_TEST
  * nobody was lost. 0: all have; 1 to 3: that one has not; 4: node 3 is lost instead; 5: it left marks behind;
  * 6: node 2 has not, but node 1 had its volumes in a view after that.
  */
-START_TEST(all_say_that_plexes_are_equal)
+START_LOOP_TEST(all_say_that_plexes_are_equal, 0, 7)
 {
 	bool equal = false;
 
@@ -190,7 +192,7 @@ START_TEST(nothing_is_coordinated_after_the_leave)
 END_TEST
 
 /* R12: the claim of a joiner, too, also if a membership event has ended its round. */
-START_TEST(claim_ends_before_the_joiner_leaves)
+START_LOOP_TEST(claim_ends_before_the_joiner_leaves, 0, 2)
 {
 	w->always_quorate = true;
 	boot(1);
@@ -213,7 +215,7 @@ START_TEST(claim_ends_before_the_joiner_leaves)
 END_TEST
 
 /* The last one waits for its view, but neither for quorum nor for a fencing: a stop has its time. */
-START_TEST(last_one_cannot_make_a_view)
+START_LOOP_TEST(last_one_cannot_make_a_view, 0, 2)
 {
 	w->always_quorate = _i == 1;
 	three_today();
@@ -248,7 +250,7 @@ START_TEST(two_of_three_leave)
 END_TEST
 
 /* R12: a joiner gives up while the NEWVIEW that names it is in the stream */
-START_TEST(joiner_stops_after_hello)
+START_LOOP_TEST(joiner_stops_after_hello, 0, 2)
 {
 	struct view_event timer = { .type = VE_TIMER, .timer = VT_JOIN };
 
@@ -399,28 +401,3 @@ START_TEST(ghost_of_a_member)
 	expect_view(1, 2);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_leave");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, world_setup, world_teardown);
-	tcase_add_test(all, leave_is_cancelled_in_time);
-	tcase_add_test(all, leave_is_cancelled_too_late);
-	tcase_add_loop_test(all, all_leave_at_once, 0, 4);
-	tcase_add_loop_test(all, all_say_that_plexes_are_equal, 0, 7);
-	tcase_add_test(all, claim_ends_before_the_leave);
-	tcase_add_test(all, nothing_is_coordinated_after_the_leave);
-	tcase_add_loop_test(all, claim_ends_before_the_joiner_leaves, 0, 2);
-	tcase_add_loop_test(all, last_one_cannot_make_a_view, 0, 2);
-	tcase_add_test(all, two_of_three_leave);
-	tcase_add_loop_test(all, joiner_stops_after_hello, 0, 2);
-	tcase_add_test(all, joiner_that_stops_begins_no_step);
-	tcase_add_test(all, slow_abort_is_not_mute);
-	tcase_add_test(all, stalled_vxiod_is_not_asked_again);
-	tcase_add_test(all, full_list_of_leavers);
-	tcase_add_test(all, ghost_of_a_member);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

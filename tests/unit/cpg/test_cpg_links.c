@@ -57,6 +57,8 @@ static void expect_links(int own_place, int host_place, const char *wanted)
 	proto_free(peer);
 }
 
+TEST_CASE("links", .setup = setup);
+
 START_TEST(the_link_of_the_token_comes_last)
 {
 	expect_links(LINK_ORDER_AUTO, LINK_ORDER_AUTO, "310*");
@@ -122,16 +124,3 @@ START_TEST(a_key_is_used_when_all_nodes_have_it)
 	ck_assert_str_eq(keys_in_use("a", "", &kept), "a-");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg links");
-	TCase *tcase = tcase_create("links");
-
-	tcase_add_checked_fixture(tcase, setup, NULL);
-	tcase_add_test(tcase, the_link_of_the_token_comes_last);
-	tcase_add_test(tcase, a_number_means_only_that_link);
-	tcase_add_test(tcase, a_key_is_used_when_all_nodes_have_it);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -79,15 +79,3 @@ START_TEST(needs_two_new_probes_in_an_open_view_after_a_pause)
 	ck_assert_uint_gt(lease.until_ms, now_ms);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_member_lease");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, outlasts_a_stall_but_not_a_hanging_corosync);
-	tcase_add_test(all, ends_before_the_others_can_go_on);
-	tcase_add_test(all, needs_two_new_probes_in_an_open_view_after_a_pause);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -23,6 +23,8 @@ static void setup(void)
 	names = (struct names){ .corosync = &corosync, .pacemaker = &pacemaker };
 }
 
+TEST_CASE("all", .setup = setup);
+
 START_TEST(an_ip_address_is_no_name)
 {
 	ck_assert(!names_is_unresolved(&names, 1));
@@ -79,17 +81,3 @@ START_TEST(a_name_never_stands_for_two_nodes)
 	ck_assert_uint_eq(names_find(&names, "renamed"), 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_names");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, NULL);
-	tcase_add_test(all, an_ip_address_is_no_name);
-	tcase_add_test(all, the_name_in_the_cib_wins);
-	tcase_add_test(all, a_removed_node_keeps_its_name);
-	tcase_add_test(all, a_name_never_stands_for_two_nodes);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -90,7 +90,7 @@ static void view_same(const struct view *a, const struct view *b, bool newview)
 	}
 }
 
-START_TEST(round_trip)
+START_LOOP_TEST(round_trip, VP_RSTART, VP_ASK + 1)
 {
 	enum view_packet_type type = (enum view_packet_type)_i;
 	struct view_packet packet = sample(type), back;
@@ -294,18 +294,3 @@ START_TEST(random_bytes_do_no_harm)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_packet");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, round_trip, VP_RSTART, VP_ASK + 1);
-	tcase_add_test(all, damage_is_refused);
-	tcase_add_test(all, bounds_are_kept);
-	tcase_add_test(all, master_is_a_member);
-	tcase_add_test(all, larger_ones_are_not_made);
-	tcase_add_test(all, random_bytes_do_no_harm);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

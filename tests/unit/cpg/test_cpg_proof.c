@@ -33,6 +33,8 @@ static void look_again(void)
 	}
 }
 
+TEST_CASE("all", .setup = world_setup, .teardown = world_teardown);
+
 /* R6: a fencing of the life before, whose end is told when its node has joined again */
 START_TEST(fencing_that_ends_late_is_no_proof)
 {
@@ -228,7 +230,7 @@ static void second_node_joins(void)
 }
 
 /* R6: a member dies before the fencer of the joining node has heard from its peers. */
-START_TEST(member_dies_after_a_join)
+START_LOOP_TEST(member_dies_after_a_join, 0, 2)
 {
 	w->always_quorate = true;
 	w->two_node = _i;
@@ -519,35 +521,3 @@ START_TEST(mute_and_fenced)
 	expect_view(1, 3);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_proof");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, world_setup, world_teardown);
-	tcase_add_test(all, fencing_that_ends_late_is_no_proof);
-	tcase_add_test(all, look_is_taken_again);
-	tcase_add_test(all, fencer_that_does_not_answer);
-	tcase_add_test(all, look_from_before_is_void);
-	tcase_add_test(all, fencing_of_another_life);
-	tcase_add_test(all, hello_after_a_fencing);
-	tcase_add_test(all, fencer_that_was_apart);
-	tcase_add_test(all, fencer_is_lost_in_a_look);
-	tcase_add_loop_test(all, member_dies_after_a_join, 0, 2);
-	tcase_add_test(all, member_with_a_pending_fencing);
-	tcase_add_test(all, report_behind_a_hello);
-	tcase_add_test(all, member_is_told_of_its_own_fencing);
-	tcase_add_test(all, leaver_of_a_view_is_proven);
-	tcase_add_test(all, second_survey_names_another);
-	tcase_add_test(all, who_has_left_is_not_fenced_again);
-	tcase_add_test(all, who_has_left_is_not_fenced_after_an_outage);
-	tcase_add_test(all, asked_after_a_look);
-	tcase_add_test(all, asked_for_a_running_node);
-	tcase_add_test(all, cold_round_awaits_starts);
-	tcase_add_test(all, one_fencing_after_the_other);
-	tcase_add_test(all, fencing_that_is_stuck);
-	tcase_add_test(all, mute_and_fenced);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

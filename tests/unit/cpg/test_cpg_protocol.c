@@ -37,6 +37,8 @@ static void upgrade(uint32_t at)
 	run(4);
 }
 
+TEST_CASE("all", .setup = world_setup, .teardown = world_teardown);
+
 START_TEST(highest_common)
 {
 	three_speak(12, 11, 12);
@@ -104,17 +106,3 @@ START_TEST(rolling_upgrade)
 	ck_assert_uint_eq(protocol(), 12);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_protocol");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, world_setup, world_teardown);
-	tcase_add_test(all, highest_common);
-	tcase_add_test(all, joiner_out_of_range);
-	tcase_add_test(all, nothing_in_common);
-	tcase_add_test(all, rolling_upgrade);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -16,6 +16,8 @@ static void quorum(uint32_t id, bool quorate)
 	deliver(id, &event);
 }
 
+TEST_CASE("all", .setup = world_setup, .teardown = world_teardown);
+
 /* R15: a view that was made between two words about quorum is closed by the second one */
 START_TEST(quorum_that_was_never_told)
 {
@@ -153,7 +155,7 @@ START_TEST(view_without_quorum_is_closed)
 END_TEST
 
 /* R15: ... nor is somebody left behind who lost quorum for a moment after its HELLO, or its NEWVIEW */
-START_TEST(newview_counts_after_quorum_went)
+START_LOOP_TEST(newview_counts_after_quorum_went, 0, 2)
 {
 	three();
 	crash(3);
@@ -209,23 +211,3 @@ START_TEST(one_epoch_twice)
 	ck_assert_str_eq(w->node[0].gone_reason, "the cluster went on without this node");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_quorum");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, world_setup, world_teardown);
-	tcase_add_test(all, quorum_that_was_never_told);
-	tcase_add_test(all, quorum_that_was_never_told_ends_during_a_fencing);
-	tcase_add_test(all, fresh_round_ends_with_quorum);
-	tcase_add_test(all, claimants_are_proven);
-	tcase_add_test(all, late_rstart_begins_nothing);
-	tcase_add_test(all, late_rstart_leaves_nobody_behind);
-	tcase_add_test(all, view_without_quorum_is_closed);
-	tcase_add_loop_test(all, newview_counts_after_quorum_went, 0, 2);
-	tcase_add_test(all, one_member_has_closed_the_view);
-	tcase_add_test(all, one_epoch_twice);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -70,15 +70,3 @@ START_TEST(without_end_but_later_and_later)
 	ck_assert_int_eq(restart_wait_ms(&restart, &rule, now + 199), 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_restart");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, each_time_later_and_then_not_any_more);
-	tcase_add_test(all, now_and_then_is_not_too_often);
-	tcase_add_test(all, without_end_but_later_and_later);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

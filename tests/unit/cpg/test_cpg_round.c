@@ -45,6 +45,8 @@ static void check_taken(const char *expected)
 	proto_free(first);
 }
 
+TEST_CASE("all", .setup = setup);
+
 START_TEST(the_last_one_ends_the_round)
 {
 	ck_assert(!keep(1, 0, ALL));
@@ -103,18 +105,3 @@ START_TEST(it_keeps_no_more_than_it_may)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_round");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, NULL);
-	tcase_add_test(all, the_last_one_ends_the_round);
-	tcase_add_test(all, what_was_taken_counts);
-	tcase_add_test(all, two_rounds_at_a_time);
-	tcase_add_test(all, nobody_waits_for_who_is_gone);
-	tcase_add_test(all, it_keeps_no_more_than_it_may);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -37,6 +37,8 @@ static const char *last_reason(void)
 	return line;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(comes_back)
 {
 	struct store store = { .memory.last_epoch = 0x700, .preference = -3 }, back;
@@ -77,15 +79,3 @@ START_TEST(reason_is_the_present_one)
 	ck_assert_str_eq(last_reason(), "");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_store");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, comes_back);
-	tcase_add_test(all, reason_is_the_present_one);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -25,6 +25,8 @@ static void answer(uint32_t at, enum view_event_type type, int error, const char
 	deliver(at, &event);
 }
 
+TEST_CASE("all", .setup = world_setup, .teardown = world_teardown);
+
 /* asked on any node; it stays master when others come and go */
 START_TEST(slave_becomes_master)
 {
@@ -213,7 +215,7 @@ START_TEST(joiner_comes_in_between)
 END_TEST
 
 /* R8: the named one dies before NEWVIEW, after it, or the old master does */
-START_TEST(death_in_the_middle)
+START_LOOP_TEST(death_in_the_middle, 0, 4)
 {
 	static const struct {
 		uint32_t dies, master;
@@ -273,25 +275,3 @@ START_TEST(wish_of_an_old_view)
 	expect_view(3, 3);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_switch");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, world_setup, world_teardown);
-	tcase_add_test(all, slave_becomes_master);
-	tcase_add_test(all, the_preferred_one_follows);
-	tcase_add_test(all, transaction_is_under_way);
-	tcase_add_test(all, two_ask);
-	tcase_add_test(all, who_is_no_member);
-	tcase_add_test(all, who_wants_to_leave);
-	tcase_add_test(all, leave_crosses_the_wish);
-	tcase_add_test(all, leave_in_a_view_change);
-	tcase_add_test(all, joiner_comes_in_between);
-	tcase_add_loop_test(all, death_in_the_middle, 0, 4);
-	tcase_add_test(all, who_let_go_is_not_made_master);
-	tcase_add_test(all, wish_of_an_old_view);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -39,6 +39,8 @@ static uint64_t step_us(const Vx__Reconf *reconf, enum step step)
 	ck_abort_msg("no step %d", (int)step);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 /* The others are not ready yet: this node's applications do not wait for them. */
 START_TEST(a_freeze_ends_when_io_goes_on)
 {
@@ -58,7 +60,7 @@ START_TEST(a_freeze_ends_when_io_goes_on)
 }
 END_TEST
 
-START_TEST(fencing_is_of_a_loss_only)
+START_LOOP_TEST(fencing_is_of_a_loss_only, 0, 2)
 {
 	timeline_begin(&line, "membership change", 1000 * MS, 77);
 	timeline_step(&line, STEP_FENCE, 1000 * MS);
@@ -152,20 +154,3 @@ START_TEST(the_last_ones_are_kept)
 	ck_assert_uint_eq(state.reconf[0]->epoch, 4);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_timeline");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_loop_test(all, fencing_is_of_a_loss_only, 0, 2);
-	tcase_add_test(all, one_is_told_when_it_ended);
-	tcase_add_test(all, a_freeze_ends_when_io_goes_on);
-	tcase_add_test(all, one_that_runs_is_told_up_to_now);
-	tcase_add_test(all, time_without_quorum_is_not_its_own);
-	tcase_add_test(all, quorum_that_was_lost_before_counts_from_the_begin);
-	tcase_add_test(all, the_last_ones_are_kept);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

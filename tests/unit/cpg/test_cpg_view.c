@@ -7,6 +7,8 @@
 #include "tests/unit/cpg/cpg_world.h"
 #include "tests/unit/lib/suite.h"
 
+TEST_CASE("all", .setup = world_setup, .teardown = world_teardown);
+
 /* R5, R7, R8, R10: fresh nodes make a view; the lowest node id is master */
 START_TEST(fresh_nodes_form_a_view)
 {
@@ -550,43 +552,3 @@ START_TEST(leaving_master_is_replaced)
 	expect_view(2, 2);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_view");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, world_setup, world_teardown);
-	tcase_add_test(all, fresh_nodes_form_a_view);
-	tcase_add_test(all, joiner_is_taken_in);
-	tcase_add_test(all, loss_waits_for_fencing);
-	tcase_add_test(all, old_fencing_is_no_proof);
-	tcase_add_test(all, master_is_lost);
-	tcase_add_test(all, leavers_accumulate);
-	tcase_add_test(all, no_hello_before_stop);
-	tcase_add_test(all, clean_leave);
-	tcase_add_test(all, leave_with_marks);
-	tcase_add_test(all, no_leave_in_a_step);
-	tcase_add_test(all, last_one_closes);
-	tcase_add_test(all, abort_is_recovered);
-	tcase_add_test(all, peer_is_set_later);
-	tcase_add_test(all, durable_member_is_fenced_first);
-	tcase_add_test(all, return_is_a_proof);
-	tcase_add_test(all, stale_member_aborts);
-	tcase_add_test(all, change_in_the_middle);
-	tcase_add_test(all, old_epoch_does_not_count);
-	tcase_add_test(all, joiner_dies_at_prestop);
-	tcase_add_test(all, cancelled_claim_is_waited_for);
-	tcase_add_test(all, outdated_hellos_make_no_view);
-	tcase_add_test(all, claim_of_the_other_one_of_two);
-	tcase_add_test(all, old_fencing_of_the_other_one_of_two);
-	tcase_add_test(all, two_claims_at_the_same_time);
-	tcase_add_test(all, epoch_of_one_of_two);
-	tcase_add_test(all, own_claim_of_two);
-	tcase_add_test(all, who_is_there_did_not_leave);
-	tcase_add_test(all, leaving_master_is_replaced);
-	tcase_add_test(all, the_last_rstart_has_a_coordinator);
-	tcase_add_test(all, leaver_asks_for_a_view);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

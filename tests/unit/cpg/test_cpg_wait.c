@@ -18,6 +18,8 @@ static struct view_event three_wait_for(enum view_effect_type effect, enum view_
 	return (struct view_event){ .type = answer, .token = w->node[1].held };
 }
 
+TEST_CASE("all", .setup = world_setup, .teardown = world_teardown);
+
 /* R7: no client knows a view, and none of its steps runs, before its epoch is on the node's disk */
 START_TEST(steps_wait_for_the_stored_epoch)
 {
@@ -103,7 +105,7 @@ static const struct {
 };
 
 /* R11: what was asked for a round or a view that is over is not waited for */
-START_TEST(what_is_over_is_not_awaited)
+START_LOOP_TEST(what_is_over_is_not_awaited, 0, VX_COUNT_OF(asked))
 {
 	struct world_node *master = &w->node[0];
 	uint64_t first;
@@ -319,26 +321,3 @@ START_TEST(later_epoch_stops_the_io_that_went_on)
 	expect_view(1, 2);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("cpg_wait");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, world_setup, world_teardown);
-	tcase_add_test(all, steps_wait_for_the_stored_epoch);
-	tcase_add_test(all, store_of_a_view_that_is_over);
-	tcase_add_test(all, late_step_of_the_view_before);
-	tcase_add_test(all, epoch_cannot_be_stored);
-	tcase_add_loop_test(all, what_is_over_is_not_awaited, 0, VX_COUNT_OF(asked));
-	tcase_add_test(all, mute_member_is_fenced);
-	tcase_add_test(all, slow_member_is_not_mute);
-	tcase_add_test(all, deaf_coordinator_does_not_judge);
-	tcase_add_test(all, stall_of_corosync_is_no_silence);
-	tcase_add_test(all, mute_coordinator_is_given_up);
-	tcase_add_test(all, given_up_coordinator_goes_on);
-	tcase_add_test(all, mute_member_in_a_step);
-	tcase_add_test(all, later_epoch_stops_the_io_that_went_on);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -90,7 +90,17 @@ static void ring_end(void)
 	ring_destroy(ring);
 }
 
-START_TEST(timers_end_in_order_and_never_early)
+static int first_kind(void)
+{
+	const int first = ring_create(RING_IO_URING, 1, &ring) == 0 ? RING_IO_URING : RING_THREADS;
+
+	ring_end();
+	return first;
+}
+
+TEST_CASE("all", .teardown = ring_end, .timeout_s = 60);
+
+START_LOOP_TEST(timers_end_in_order_and_never_early, first_kind(), RING_THREADS + 1)
 {
 	const uint64_t began_ms = clock_ms();
 	struct call late, early, middle;
@@ -105,7 +115,7 @@ START_TEST(timers_end_in_order_and_never_early)
 }
 END_TEST
 
-START_TEST(a_disk_is_written_flushed_punched_and_read)
+START_LOOP_TEST(a_disk_is_written_flushed_punched_and_read, first_kind(), RING_THREADS + 1)
 {
 	const int fd = memfd_create("disk", 0);
 	char data[8];
@@ -126,7 +136,7 @@ START_TEST(a_disk_is_written_flushed_punched_and_read)
 }
 END_TEST
 
-START_TEST(a_large_message_crosses_a_small_socket)
+START_LOOP_TEST(a_large_message_crosses_a_small_socket, first_kind(), RING_THREADS + 1)
 {
 	static uint8_t sent[PIECES * PIECE_BYTES], received[sizeof(sent)];
 	struct iovec vector[PIECES];
@@ -157,7 +167,7 @@ START_TEST(a_large_message_crosses_a_small_socket)
 END_TEST
 
 /* The second round has the same descriptors again. */
-START_TEST(a_shutdown_ends_what_waits)
+START_LOOP_TEST(a_shutdown_ends_what_waits, first_kind(), RING_THREADS + 1)
 {
 	static char data[1 << 16];
 
@@ -183,7 +193,7 @@ START_TEST(a_shutdown_ends_what_waits)
 }
 END_TEST
 
-START_TEST(a_cancelled_read_takes_nothing)
+START_LOOP_TEST(a_cancelled_read_takes_nothing, first_kind(), RING_THREADS + 1)
 {
 	char letter = 0;
 	const struct iovec vector = { &letter, 1 };
@@ -212,7 +222,7 @@ static void mail_on_arrived(struct mail *mail)
 	ends++;
 }
 
-START_TEST(mail_wakes_the_ring)
+START_LOOP_TEST(mail_wakes_the_ring, first_kind(), RING_THREADS + 1)
 {
 	struct mail mail = { .fn = mail_on_arrived };
 	struct mailbox box;
@@ -264,7 +274,7 @@ static void *post_when_idle(void *box)
 	return NULL;
 }
 
-START_TEST(an_idle_thread_causes_no_iowait_and_is_woken)
+START_LOOP_TEST(an_idle_thread_causes_no_iowait_and_is_woken, 0, kernel_can_omit_iowait())
 {
 	struct mailbox box;
 	pthread_t poster = 0;
@@ -359,29 +369,3 @@ START_TEST(no_transfer_is_forgotten)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("ring");
-	TCase *all = tcase_create("all");
-	const int first = ring_create(RING_IO_URING, 1, &ring) == 0 ? RING_IO_URING : RING_THREADS;
-
-	ring_end();
-	tcase_add_checked_fixture(all, NULL, ring_end);
-	tcase_set_timeout(all, 60);
-	tcase_add_loop_test(all, timers_end_in_order_and_never_early, first, RING_THREADS + 1);
-	tcase_add_loop_test(all, a_disk_is_written_flushed_punched_and_read, first,
-			    RING_THREADS + 1);
-	tcase_add_loop_test(all, a_large_message_crosses_a_small_socket, first, RING_THREADS + 1);
-	tcase_add_loop_test(all, a_shutdown_ends_what_waits, first, RING_THREADS + 1);
-	tcase_add_loop_test(all, a_cancelled_read_takes_nothing, first, RING_THREADS + 1);
-	tcase_add_loop_test(all, mail_wakes_the_ring, first, RING_THREADS + 1);
-	if (kernel_can_omit_iowait()) {
-		tcase_add_test(all, an_idle_thread_causes_no_iowait_and_is_woken);
-	}
-	tcase_add_test(all, hanging_disks_hold_up_no_other);
-	tcase_add_test(all, a_write_is_not_issued_after_its_lease);
-	tcase_add_test(all, no_transfer_is_forgotten);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -56,6 +56,8 @@ static void teardown(void)
 	drl_free(&drl);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(a_few_writes_mark_only_their_regions)
 {
 	for (int tick = 0; tick < 4; tick++) {
@@ -83,7 +85,7 @@ START_TEST(many_scattered_writes_stop_waiting_until_the_log_is_clean)
 END_TEST
 
 /* The writes return to a group of regions more seldom than its marks would last. */
-START_TEST(marks_stay_while_writes_keep_waiting_for_them)
+START_LOOP_TEST(marks_stay_while_writes_keep_waiting_for_them, 0, 2)
 {
 	const uint32_t keep_ticks = 16 * AGE_TICKS;
 	uint32_t waited = 0;
@@ -176,7 +178,7 @@ START_TEST(a_resync_hurries_alone_and_yields_to_applications)
 END_TEST
 
 /* The disks serve _i pieces side by side, and queue the others. */
-START_TEST(the_depth_of_a_resync_settles_near_what_the_disks_serve_at_once)
+START_LOOP_TEST(the_depth_of_a_resync_settles_near_what_the_disks_serve_at_once, 1, 9)
 {
 	struct window_size size = window_size_first(UINT64_C(1) << 40);
 	const uint32_t parallel = (uint32_t)_i;
@@ -234,24 +236,3 @@ START_TEST(only_an_ascending_writer_gets_copies_ahead)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio adapt");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, a_few_writes_mark_only_their_regions);
-	tcase_add_test(all, many_scattered_writes_stop_waiting_until_the_log_is_clean);
-	tcase_add_loop_test(all, marks_stay_while_writes_keep_waiting_for_them, 0, 2);
-	tcase_add_test(all, wide_marks_keep_the_limit);
-	tcase_add_test(all, a_resync_hurries_alone_and_yields_to_applications);
-	tcase_add_test(all, a_few_writes_get_wide_marks_if_the_log_is_slow);
-	tcase_add_test(all, an_ascending_writer_waits_only_at_its_start);
-	tcase_add_loop_test(all, the_depth_of_a_resync_settles_near_what_the_disks_serve_at_once, 1,
-			    9);
-	tcase_add_test(all, only_a_lone_writer_becomes_the_coordinator);
-	tcase_add_test(all, only_an_ascending_writer_gets_copies_ahead);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

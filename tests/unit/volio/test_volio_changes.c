@@ -63,6 +63,8 @@ static void write_region(uint32_t region)
 	hand_turn();
 }
 
+TEST_CASE("changes", .setup = world_open, .teardown = world_close);
+
 /* V39: another node had it before. */
 START_TEST(who_gets_a_slot_goes_on_with_its_changes)
 {
@@ -114,16 +116,3 @@ START_TEST(one_plex_does_not_differ_from_itself)
 	alone->written = 2; /* to be freed */
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio changes");
-	TCase *tcase = tcase_create("changes");
-
-	tcase_add_checked_fixture(tcase, world_open, world_close);
-	tcase_add_test(tcase, who_gets_a_slot_goes_on_with_its_changes);
-	tcase_add_test(tcase, a_generation_begins_with_what_is_marked);
-	tcase_add_test(tcase, one_plex_does_not_differ_from_itself);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

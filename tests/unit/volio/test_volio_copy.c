@@ -225,14 +225,14 @@ static void world_run(bool errors, bool holds)
 	world_close();
 }
 
-START_TEST(each_ends_once_and_whole)
+START_LOOP_TEST(each_ends_once_and_whole, 0, SEEDS)
 {
 	srand((unsigned int)_i);
 	world_run(false, false);
 }
 END_TEST
 
-START_TEST(errors_and_holds_end_it_once)
+START_LOOP_TEST(errors_and_holds_end_it_once, 0, SEEDS)
 {
 	srand((unsigned int)_i);
 	world_run(true, true);
@@ -285,16 +285,3 @@ START_TEST(the_source_is_another_nodes)
 	world_close();
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_copy");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, each_ends_once_and_whole, 0, SEEDS);
-	tcase_add_loop_test(all, errors_and_holds_end_it_once, 0, SEEDS);
-	tcase_add_test(all, the_source_is_another_nodes);
-	tcase_add_test(all, a_hold_waits_for_no_other_volume);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

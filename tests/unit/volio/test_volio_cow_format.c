@@ -189,7 +189,7 @@ static const struct {
 	{ 48, 32, false }, /* an intent beyond the table */
 };
 
-START_TEST(a_header_with_a_right_checksum_is_still_checked)
+START_LOOP_TEST(a_header_with_a_right_checksum_is_still_checked, 0, VX_COUNT_OF(HEADER_EDITS))
 {
 	uint8_t block[VX_BLOCK];
 
@@ -222,7 +222,7 @@ START_TEST(a_sector_with_a_right_checksum_is_still_checked)
 }
 END_TEST
 
-START_TEST(a_torn_block_has_old_and_new_sectors)
+START_LOOP_TEST(a_torn_block_has_old_and_new_sectors, 0, COW_BLOCK_SECTORS)
 {
 	const struct cow_sectors all = { STORE_ID, 0, COW_BLOCK_SECTORS };
 	const size_t landed_bytes = (size_t)_i * VX_SECTOR;
@@ -245,21 +245,3 @@ START_TEST(a_torn_block_has_old_and_new_sectors)
 	cow_table_free(found);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio cow format");
-	TCase *tcase = tcase_create("format");
-
-	tcase_add_test(tcase, the_header_has_its_golden_bytes);
-	tcase_add_test(tcase, entries_have_their_golden_bytes);
-	tcase_add_test(tcase, bits_have_their_golden_bytes);
-	tcase_add_test(tcase, tables_and_slots_have_their_places);
-	tcase_add_test(tcase, each_damaged_bit_is_noticed);
-	tcase_add_loop_test(tcase, a_header_with_a_right_checksum_is_still_checked, 0,
-			    VX_COUNT_OF(HEADER_EDITS));
-	tcase_add_test(tcase, a_sector_with_a_right_checksum_is_still_checked);
-	tcase_add_loop_test(tcase, a_torn_block_has_old_and_new_sectors, 0, COW_BLOCK_SECTORS);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

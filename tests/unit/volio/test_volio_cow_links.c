@@ -109,6 +109,8 @@ static uint32_t used_after_sweep(void)
 	return cache.table->used;
 }
 
+TEST_CASE("links", .setup = links_open, .teardown = links_close);
+
 START_TEST(a_write_that_no_link_concerns_needs_nothing)
 {
 	ck_assert_int_eq(next_action(ORIGIN), COW_NOTHING);
@@ -272,25 +274,3 @@ START_TEST(a_restore_keeps_the_slots_of_its_invalid_snapshot)
 	ck_assert(lies_at(ORIGIN, slot(0)));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio cow links");
-	TCase *tcase = tcase_create("links");
-
-	tcase_add_checked_fixture(tcase, links_open, links_close);
-	tcase_add_test(tcase, a_write_that_no_link_concerns_needs_nothing);
-	tcase_add_test(tcase, one_copy_serves_all_snapshots_of_a_cache);
-	tcase_add_test(tcase, a_later_snapshot_gets_its_own_copy);
-	tcase_add_test(tcase, a_write_to_a_snapshot_is_private);
-	tcase_add_test(tcase, a_write_waits_for_each_dependent_volume);
-	tcase_add_test(tcase, a_chain_of_restores_keeps_the_snapshots_at_its_end);
-	tcase_add_test(tcase, a_write_to_a_full_snapshot_is_recorded);
-	tcase_add_test(tcase, a_write_waits_until_the_readers_know_the_entry);
-	tcase_add_test(tcase, nothing_is_guessed_without_the_table);
-	tcase_add_test(tcase, a_restore_copies_nothing_that_has_not_changed);
-	tcase_add_test(tcase, a_restore_leaves_the_other_snapshots_as_they_were);
-	tcase_add_test(tcase, a_restore_keeps_the_slots_of_its_invalid_snapshot);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -32,6 +32,8 @@ static void put(uint32_t slot, uint32_t region, uint64_t generation)
 		(struct cow_entry){ .owner = ORIGIN, .generation = generation, .region = region });
 }
 
+TEST_CASE("map volume", .setup = map_open, .teardown = table_close);
+
 START_TEST(a_region_is_counted_once)
 {
 	cow_table_fill(table, 60, 70);
@@ -58,6 +60,8 @@ START_TEST(a_fill_skips_what_is_filled)
 	ck_assert_uint_eq(cow_table_next_unfilled(table, 1000), 200);
 }
 END_TEST
+
+TEST_CASE("cache", .setup = cache_open, .teardown = table_close);
 
 START_TEST(a_link_finds_the_oldest_entry_that_is_not_older)
 {
@@ -150,23 +154,3 @@ START_TEST(the_memory_follows_the_entries_and_not_their_regions)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio cow table");
-	TCase *map = tcase_create("map volume"), *cache = tcase_create("cache");
-
-	tcase_add_checked_fixture(map, map_open, table_close);
-	tcase_add_test(map, a_region_is_counted_once);
-	tcase_add_test(map, a_fill_skips_what_is_filled);
-	suite_add_tcase(suite, map);
-
-	tcase_add_checked_fixture(cache, cache_open, table_close);
-	tcase_add_test(cache, a_link_finds_the_oldest_entry_that_is_not_older);
-	tcase_add_test(cache, entries_outlast_growth_and_the_removal_of_others);
-	tcase_add_test(cache, the_lowest_free_slot_is_reserved_once);
-	tcase_add_test(cache, a_sweep_goes_in_steps_and_spares_reserved_slots);
-	tcase_add_test(cache, the_memory_follows_the_entries_and_not_their_regions);
-	suite_add_tcase(suite, cache);
-	return suite_run(suite);
-}

@@ -142,6 +142,8 @@ static uint32_t stuck(void)
 	return world.volume->vio->stuck.count;
 }
 
+TEST_CASE("all", .setup = hand_open, .teardown = hand_close);
+
 /* A private group is its own stream. */
 START_TEST(a_private_volume_becomes_equal)
 {
@@ -304,19 +306,3 @@ START_TEST(other_regions_differ_too)
 	shared_close();
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_differs");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, hand_open, hand_close);
-	tcase_add_test(all, a_private_volume_becomes_equal);
-	tcase_add_test(all, only_what_was_heard_is_healed);
-	tcase_add_test(all, another_view_hears_it_again);
-	tcase_add_test(all, it_stays_with_what_is_read);
-	tcase_add_test(all, who_loads_it_late_takes_all);
-	tcase_add_test(all, other_regions_differ_too);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

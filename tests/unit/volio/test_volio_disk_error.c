@@ -41,7 +41,9 @@ static void expect_success(void)
 	ck_assert_uint_eq(told, 0);
 }
 
-START_TEST(a_shortage_is_retried)
+TEST_CASE("all", .setup = world_open, .teardown = world_close);
+
+START_LOOP_TEST(a_shortage_is_retried, 0, 8)
 {
 	static const enum io_kind kinds[] = { IO_READ, IO_WRITE, IO_ZERO, IO_FLUSH };
 	enum io_kind kind = kinds[_i / 2];
@@ -54,7 +56,7 @@ START_TEST(a_shortage_is_retried)
 }
 END_TEST
 
-START_TEST(a_shortage_of_the_log_is_retried)
+START_LOOP_TEST(a_shortage_of_the_log_is_retried, 0, 2)
 {
 	add_log();
 	ck_assert(submit(vio[0], IO_WRITE, 0, BYTES, false));
@@ -95,7 +97,7 @@ static void stay_full(uint64_t ms)
 }
 
 /* _i: it is the log that finds no space. */
-START_TEST(a_write_goes_on_when_its_pool_has_space_again)
+START_LOOP_TEST(a_write_goes_on_when_its_pool_has_space_again, 0, 2)
 {
 	if (_i == 1) {
 		add_log();
@@ -158,21 +160,3 @@ START_TEST(an_accepted_discard_covers_its_range)
 	expect_success();
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_disk_error");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, world_open, world_close);
-	tcase_add_loop_test(all, a_shortage_is_retried, 0, 8);
-	tcase_add_loop_test(all, a_shortage_of_the_log_is_retried, 0, 2);
-	tcase_add_test(all, a_lasting_shortage_is_a_failure);
-	tcase_add_loop_test(all, a_write_goes_on_when_its_pool_has_space_again, 0, 2);
-	tcase_add_test(all, a_plex_in_a_pool_that_stays_full_is_reported);
-	tcase_add_test(all, a_discard_leaves_a_mirror_alone_if_one_disk_has_no_holes);
-	tcase_add_test(all, a_refused_discard_costs_one_block);
-	tcase_add_test(all, an_accepted_discard_covers_its_range);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

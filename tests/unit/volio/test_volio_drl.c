@@ -132,7 +132,9 @@ static void world_flush_end(struct world *world, bool fails)
 	world_step(world, fails ? DRL_FLUSH_FAILED : DRL_FLUSH_DONE);
 }
 
-START_TEST(a_region_at_risk_is_marked_on_disk)
+TEST_CASE("drl", .timeout_s = 60);
+
+START_LOOP_TEST(a_region_at_risk_is_marked_on_disk, 0, 60)
 {
 	struct world world;
 
@@ -161,7 +163,7 @@ START_TEST(a_region_at_risk_is_marked_on_disk)
 END_TEST
 
 /* Everything ends: after the last write all that is not stuck becomes clean. */
-START_TEST(everything_becomes_clean)
+START_LOOP_TEST(everything_becomes_clean, 0, 20)
 {
 	struct world world;
 
@@ -458,7 +460,7 @@ START_TEST(blocks_do_not_overlap)
 END_TEST
 
 /* V11; _i: more than half of the regions are marked. */
-START_TEST(without_a_limit_only_age_counts)
+START_LOOP_TEST(without_a_limit_only_age_counts, 0, 2)
 {
 	uint32_t last = REGIONS / 2 - 1 + (uint32_t)_i;
 	struct drl_effects effects;
@@ -479,24 +481,3 @@ START_TEST(without_a_limit_only_age_counts)
 	drl_free(&drl);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio drl");
-	TCase *tcase = tcase_create("drl");
-
-	tcase_set_timeout(tcase, 60);
-	tcase_add_loop_test(tcase, a_region_at_risk_is_marked_on_disk, 0, 60);
-	tcase_add_loop_test(tcase, everything_becomes_clean, 0, 20);
-	tcase_add_test(tcase, marks_have_a_limit);
-	tcase_add_test(tcase, marks_are_grouped);
-	tcase_add_test(tcase, what_is_stuck_waits_for_the_log);
-	tcase_add_test(tcase, golden_block);
-	tcase_add_test(tcase, golden_changes);
-	tcase_add_test(tcase, changes_have_room);
-	tcase_add_test(tcase, damage_is_seen);
-	tcase_add_test(tcase, blocks_do_not_overlap);
-	tcase_add_loop_test(tcase, without_a_limit_only_age_counts, 0, 2);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -151,6 +151,8 @@ static void new_view(void)
 	}
 }
 
+TEST_CASE("all", .setup = setup);
+
 START_TEST(the_first_in_the_stream_has_it)
 {
 	want(2);
@@ -293,18 +295,3 @@ START_TEST(never_two)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_exclusive");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, NULL);
-	tcase_add_test(all, the_first_in_the_stream_has_it);
-	tcase_add_test(all, all_have_to_answer);
-	tcase_add_test(all, another_view_changes_nothing);
-	tcase_add_test(all, nobody_waits_for_a_killed_one);
-	tcase_add_test(all, never_two);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -112,6 +112,8 @@ static uint32_t parts_to_recover(void)
 	return bits_count(parts, PARTS);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown, .timeout_s = 60);
+
 START_TEST(the_limit_chooses_the_length_of_a_mark)
 {
 	ck_assert_uint_eq(drl_fine_shift(REGION_BYTES, 32 * GIB), 3);
@@ -251,23 +253,3 @@ START_TEST(a_reported_region_counts_as_a_whole)
 	ck_assert(!fine_map_divides(&fine, 0) && fine_map_divides(&fine, 1) && fine.hash == 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio fine");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_set_timeout(all, 60);
-	tcase_add_test(all, the_limit_chooses_the_length_of_a_mark);
-	tcase_add_test(all, a_list_has_these_bytes);
-	tcase_add_test(all, a_list_beyond_the_volume_is_damage);
-	tcase_add_test(all, too_many_marks_become_whole_regions);
-	tcase_add_test(all, a_list_is_not_as_wide_as_its_regions);
-	tcase_add_test(all, merges_add_up_the_marks_of_all_nodes);
-	tcase_add_test(all, only_the_fine_map_that_is_named_counts);
-	tcase_add_test(all, a_recovery_map_without_the_hash_counts_whole_regions);
-	tcase_add_test(all, a_reported_region_counts_as_a_whole);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -361,20 +361,3 @@ START_TEST(a_log_is_reshaped)
 	world_close(&world);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio fold");
-	TCase *tcase = tcase_create("fold");
-
-	tcase_add_test(tcase, fold_moves_bits_and_can_be_done_again);
-	tcase_add_test(tcase, the_newest_valid_block_counts);
-	tcase_add_test(tcase, what_is_no_log_is_all_dirty);
-	tcase_add_test(tcase, marks_of_the_living_stay_when_the_header_is_lost);
-	tcase_add_test(tcase, the_log_of_a_newer_program_stays);
-	tcase_add_test(tcase, a_log_plex_that_refused_a_map_keeps_the_others);
-	tcase_add_test(tcase, a_second_log_forgets_nothing);
-	tcase_add_test(tcase, a_log_is_reshaped);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

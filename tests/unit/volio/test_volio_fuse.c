@@ -64,7 +64,9 @@ static void expect_writes(bool durable)
 	}
 }
 
-START_TEST(a_write_is_durable_if_asked)
+TEST_CASE("all", .setup = world_open, .teardown = world_close);
+
+START_LOOP_TEST(a_write_is_durable_if_asked, 0, 2)
 {
 	static const uint32_t flags[] = { O_WRONLY | O_DSYNC, O_RDWR | O_SYNC };
 
@@ -110,7 +112,7 @@ static void fuzz_ask(uint64_t *chance)
 }
 
 /* Whatever is asked has one answer, and touches only whole blocks inside of the volume. */
-START_TEST(fuzz)
+START_LOOP_TEST(fuzz, 0, 10)
 {
 	uint64_t chance = (uint64_t)_i;
 	unsigned int transfers = 0;
@@ -142,17 +144,3 @@ START_TEST(fsync_flushes_all_plexes)
 	ck_assert(hand.ops == 2 && hand.op[0].kind == HAND_FLUSH && hand.op[1].kind == HAND_FLUSH);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_fuse");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, world_open, world_close);
-	tcase_add_loop_test(all, a_write_is_durable_if_asked, 0, 2);
-	tcase_add_test(all, others_are_not);
-	tcase_add_loop_test(all, fuzz, 0, 10);
-	tcase_add_test(all, fsync_flushes_all_plexes);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

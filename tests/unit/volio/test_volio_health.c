@@ -94,18 +94,3 @@ START_TEST(a_bad_text_is_no_list)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("health");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, three_errors_in_an_hour_condemn_a_disk);
-	tcase_add_test(all, the_errors_of_a_path_do_not_count);
-	tcase_add_test(all, only_a_disk_that_stays_far_slower_is_slow);
-	tcase_add_test(all, ranges_merge_and_split);
-	tcase_add_test(all, a_full_list_stays_as_it_is);
-	tcase_add_test(all, a_bad_text_is_no_list);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -555,7 +555,9 @@ static void world_open(unsigned int seed)
 	}
 }
 
-START_TEST(where_plexes_differ_the_log_says_so)
+TEST_CASE("history", .timeout_s = 120);
+
+START_LOOP_TEST(where_plexes_differ_the_log_says_so, 0, 40)
 {
 	world_open((unsigned int)_i);
 	for (int step = 0; step < 20000; step++) {
@@ -574,14 +576,3 @@ START_TEST(where_plexes_differ_the_log_says_so)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio history");
-	TCase *tcase = tcase_create("history");
-
-	tcase_set_timeout(tcase, 120);
-	tcase_add_loop_test(tcase, where_plexes_differ_the_log_says_so, 0, 40);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

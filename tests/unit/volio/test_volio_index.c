@@ -71,7 +71,7 @@ static void expect_sds(const struct volconf_index *index, uint64_t owner)
 	ck_assert_ptr_null(volconf_index_sd(index, owner, &cursor));
 }
 
-START_TEST(as_by_a_walk)
+START_LOOP_TEST(as_by_a_walk, 0, 200)
 {
 	struct group *group = malloc(sizeof(*group));
 	struct volconf_index index;
@@ -97,13 +97,3 @@ START_TEST(as_by_a_walk)
 	free(group);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio index");
-	TCase *tcase = tcase_create("index");
-
-	tcase_add_loop_test(tcase, as_by_a_walk, 0, 200);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -135,16 +135,3 @@ START_TEST(unknown)
 	ck_assert_int_eq(process, getpid());
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_killed");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, lives);
-	tcase_add_test(all, zombie);
-	tcase_add_test(all, thread_gone);
-	tcase_add_test(all, unknown);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

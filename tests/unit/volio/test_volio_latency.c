@@ -19,6 +19,8 @@ static unsigned int share_of_second(uint64_t first_us, uint64_t second_us)
 	return second;
 }
 
+TEST_CASE("latency", .setup = world_open, .teardown = world_close);
+
 START_TEST(a_slow_plex_is_left_out_while_it_is_slow)
 {
 	ck_assert_uint_eq(share_of_second(500, 900), READS / 2);
@@ -37,15 +39,3 @@ START_TEST(other_policies_do_as_they_are_told)
 	ck_assert_uint_eq(share_of_second(500, 5000), READS);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio latency");
-	TCase *tcase = tcase_create("latency");
-
-	tcase_add_checked_fixture(tcase, world_open, world_close);
-	tcase_add_test(tcase, a_slow_plex_is_left_out_while_it_is_slow);
-	tcase_add_test(tcase, other_policies_do_as_they_are_told);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -68,7 +68,7 @@ static void random_layout(struct layout *layout, struct layout_column column[8],
 	}
 }
 
-START_TEST(mapping_is_the_obvious_one)
+START_LOOP_TEST(mapping_is_the_obvious_one, 0, 200)
 {
 	struct layout layout;
 	struct layout_column column[8];
@@ -94,7 +94,7 @@ START_TEST(mapping_is_the_obvious_one)
 END_TEST
 
 /* V119 */
-START_TEST(a_range_by_columns_has_the_same_places)
+START_LOOP_TEST(a_range_by_columns_has_the_same_places, 0, 50)
 {
 	struct layout layout;
 	struct layout_column column[8];
@@ -125,7 +125,7 @@ START_TEST(a_range_by_columns_has_the_same_places)
 END_TEST
 
 /* V1: columns that just reach are enough, a unit less is not; no two bytes are at one place. */
-START_TEST(columns_that_are_too_short_are_refused)
+START_LOOP_TEST(columns_that_are_too_short_are_refused, 0, 200)
 {
 	struct layout layout;
 	struct layout_column column[8];
@@ -163,7 +163,7 @@ START_TEST(columns_that_are_too_short_are_refused)
 }
 END_TEST
 
-START_TEST(every_byte_has_its_own_place)
+START_LOOP_TEST(every_byte_has_its_own_place, 0, 100)
 {
 	static uint8_t used[8 * 100][4096];
 	struct layout layout;
@@ -223,18 +223,3 @@ START_TEST(sizes_of_logs)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio layout");
-	TCase *tcase = tcase_create("layout");
-
-	tcase_add_loop_test(tcase, mapping_is_the_obvious_one, 0, 200);
-	tcase_add_loop_test(tcase, a_range_by_columns_has_the_same_places, 0, 50);
-	tcase_add_loop_test(tcase, columns_that_are_too_short_are_refused, 0, 200);
-	tcase_add_loop_test(tcase, every_byte_has_its_own_place, 0, 100);
-	tcase_add_test(tcase, holes_and_overlaps_are_refused);
-	tcase_add_test(tcase, sizes_of_logs);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -152,18 +152,3 @@ START_TEST(half_of_the_copies_are_a_quorum)
 	ck_assert(lease_quorum_of(copy, 3).is_lost);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("lease");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, no_order_of_two_bids_has_two_winners);
-	tcase_add_test(all, a_new_owner_waits_until_the_old_one_has_stopped);
-	tcase_add_test(all, a_released_lease_is_taken_at_once);
-	tcase_add_test(all, a_foreign_or_damaged_block_says_nothing);
-	tcase_add_test(all, a_transfer_fails_only_after_a_later_renewal_has_failed);
-	tcase_add_test(all, half_of_the_copies_are_a_quorum);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -165,6 +165,8 @@ static void end(void)
 	world_end();
 }
 
+TEST_CASE("changes", .setup = hand_open, .teardown = hand_close);
+
 START_TEST(only_what_changed_is_touched)
 {
 	const struct volconf *first;
@@ -279,18 +281,3 @@ START_TEST(a_disk_that_is_not_seen_keeps_nothing_back)
 	ck_assert_int_eq(rmdir(folder), 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_load");
-	TCase *all = tcase_create("changes");
-
-	tcase_add_checked_fixture(all, hand_open, hand_close);
-	tcase_add_test(all, only_what_changed_is_touched);
-	tcase_add_test(all, what_does_not_follow_is_refused);
-	tcase_add_test(all, what_was_suspended_goes_on_with_the_change);
-	tcase_add_test(all, resync_work_of_other_volumes_is_not_forgotten);
-	tcase_add_test(all, a_disk_that_is_not_seen_keeps_nothing_back);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

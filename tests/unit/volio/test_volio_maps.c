@@ -158,16 +158,3 @@ START_TEST(a_batch_has_what_was_changed)
 	drl_free(&drl);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio maps");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, blocks_have_their_places);
-	tcase_add_test(all, damage_and_other_blocks_are_noticed);
-	tcase_add_test(all, a_full_table_hides_no_change);
-	tcase_add_test(all, a_batch_has_what_was_changed);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

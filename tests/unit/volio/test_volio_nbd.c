@@ -171,7 +171,7 @@ START_TEST(export_name)
 END_TEST
 
 /* Lengths that lie: of the option, of the name in it, of the list of infos. */
-START_TEST(lies)
+START_LOOP_TEST(lies, 0, 6)
 {
 	static const struct {
 		uint8_t data[16];
@@ -203,7 +203,7 @@ START_TEST(lies)
 }
 END_TEST
 
-START_TEST(random_bytes)
+START_LOOP_TEST(random_bytes, 0, 300)
 {
 	static struct nbd_talk talk;
 
@@ -248,7 +248,7 @@ static const struct {
 	{ NBD_OPT_SET_META_CONTEXT, "data/snap", "qemu:dirty-bitmap:mon", 1, 0 },
 };
 
-START_TEST(contexts)
+START_LOOP_TEST(contexts, 0, sizeof(context_cases) / sizeof(context_cases[0]))
 {
 	static const uint8_t wanted[] = "\0\0\0\11data/vol1\0\0";
 	const char *query = context_cases[_i].query;
@@ -278,18 +278,3 @@ START_TEST(contexts)
 	nbd_talk_free(&talk);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio nbd");
-	TCase *tcase = tcase_create("nbd");
-
-	tcase_add_test(tcase, go);
-	tcase_add_test(tcase, go_waits);
-	tcase_add_test(tcase, export_name);
-	tcase_add_loop_test(tcase, contexts, 0, sizeof(context_cases) / sizeof(context_cases[0]));
-	tcase_add_loop_test(tcase, lies, 0, 6);
-	tcase_add_loop_test(tcase, random_bytes, 0, 300);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

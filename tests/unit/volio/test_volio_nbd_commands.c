@@ -156,7 +156,9 @@ static const struct command refused[] = {
 	{ false, 5, 0, 0, BYTES, NBD_EINVAL },
 };
 
-START_TEST(is_refused)
+TEST_CASE("commands", .setup = commands_open, .teardown = commands_close);
+
+START_LOOP_TEST(is_refused, 0, VX_COUNT_OF(refused))
 {
 	const struct command *command = &refused[_i];
 
@@ -178,7 +180,7 @@ START_TEST(is_refused)
 END_TEST
 
 /* What just fits is done, on both plexes if it writes. */
-START_TEST(is_done)
+START_LOOP_TEST(is_done, 0, 5)
 {
 	static const struct command done[] = {
 		{ true, NBD_CMD_READ, 0, LAST, BYTES, 0 },
@@ -221,16 +223,3 @@ START_TEST(what_came_before_a_disconnect_is_answered)
 	ck_assert(closed);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio nbd commands");
-	TCase *tcase = tcase_create("commands");
-
-	tcase_add_checked_fixture(tcase, commands_open, commands_close);
-	tcase_add_loop_test(tcase, is_refused, 0, VX_COUNT_OF(refused));
-	tcase_add_loop_test(tcase, is_done, 0, 5);
-	tcase_add_test(tcase, what_came_before_a_disconnect_is_answered);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

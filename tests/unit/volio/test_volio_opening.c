@@ -108,6 +108,8 @@ static void check_claim(uint64_t rid, const char *taken)
 	vx__iod_msg__free_unpacked(said, NULL);
 }
 
+TEST_CASE("all", .setup = hand_open, .teardown = hand_close);
+
 START_TEST(the_first_open_waits)
 {
 	shared_open(true);
@@ -151,7 +153,7 @@ START_TEST(another_node_has_it)
 END_TEST
 
 /* Others open it at once: not exclusive; private. */
-START_TEST(nobody_is_asked)
+START_LOOP_TEST(nobody_is_asked, 0, 2)
 {
 	shared_open(_i != 0);
 	world.group.shared = _i != 1;
@@ -341,7 +343,7 @@ START_TEST(an_unused_lease_is_given_up)
 END_TEST
 
 /* A read is still in flight, or began and ended during the check: it may be that of a mount. */
-START_TEST(a_used_lease_is_kept)
+START_LOOP_TEST(a_used_lease_is_kept, 0, 2)
 {
 	unsigned int sent;
 
@@ -442,7 +444,7 @@ START_TEST(an_open_gets_the_lease_at_once)
 END_TEST
 
 /* The pages date from an open that was refused, or from one that was not reported. */
-START_TEST(suspect_pages_reach_no_disk)
+START_LOOP_TEST(suspect_pages_reach_no_disk, 0, 2)
 {
 	cache_open(-ESTALE);
 	if (_i == 0) {
@@ -464,7 +466,7 @@ START_TEST(suspect_pages_reach_no_disk)
 END_TEST
 
 /* Without a count of the dirty pages, only a write is taken for a writeback. */
-START_TEST(an_older_kernel_purges_before_a_write)
+START_LOOP_TEST(an_older_kernel_purges_before_a_write, 0, 2)
 {
 	cache_open(-ENOSYS);
 	world.volume->vio->lease.write_waits = _i == 1;
@@ -479,25 +481,3 @@ START_TEST(an_older_kernel_purges_before_a_write)
 	cache_close();
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_opening");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, hand_open, hand_close);
-	tcase_add_test(all, the_first_open_waits);
-	tcase_add_test(all, another_node_has_it);
-	tcase_add_loop_test(all, nobody_is_asked, 0, 2);
-	tcase_add_test(all, a_killed_process_does_not_wait);
-	tcase_add_test(all, it_becomes_exclusive_when_nobody_has_it);
-	tcase_add_test(all, a_refused_read_reaches_no_disk);
-	tcase_add_test(all, an_unused_lease_is_given_up);
-	tcase_add_loop_test(all, a_used_lease_is_kept, 0, 2);
-	tcase_add_test(all, the_user_of_a_lease_is_named);
-	tcase_add_test(all, an_open_gets_the_lease_at_once);
-	tcase_add_loop_test(all, suspect_pages_reach_no_disk, 0, 2);
-	tcase_add_loop_test(all, an_older_kernel_purges_before_a_write, 0, 2);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

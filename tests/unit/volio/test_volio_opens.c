@@ -65,6 +65,8 @@ static void teardown(void)
 	}
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(chosen_ones)
 {
 	char text[VX_REASON_MAX], wanted[VX_REASON_MAX];
@@ -150,17 +152,3 @@ START_TEST(a_writer_among_them)
 	ck_assert(!opens_writes(&opens, other));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_opens");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, chosen_ones);
-	tcase_add_test(all, many);
-	tcase_add_test(all, a_writer_among_them);
-	tcase_add_test(all, a_block_device);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

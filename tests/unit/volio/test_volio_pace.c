@@ -83,6 +83,8 @@ static void check_aborted(void)
 	vx__iod_report__free_unpacked(report, NULL);
 }
 
+TEST_CASE("world", .setup = hand_open, .teardown = hand_close);
+
 START_TEST(it_rests_and_goes_on)
 {
 	uint32_t left;
@@ -192,6 +194,8 @@ START_TEST(it_was_over_before)
 }
 END_TEST
 
+TEST_CASE("pure");
+
 START_TEST(sizes_are_whole_blocks)
 {
 	static const struct {
@@ -230,6 +234,8 @@ START_TEST(the_rate_follows)
 	ck_assert_uint_eq(rate_left_ms(0, 5), 0);
 }
 END_TEST
+
+TEST_CASE("world", .setup = hand_open, .teardown = hand_close);
 
 /* R17 */
 START_TEST(after_stop_it_says_nothing)
@@ -289,23 +295,3 @@ START_TEST(many_take_turns)
 	world_close();
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_pace");
-	TCase *world_case = tcase_create("world"), *pure = tcase_create("pure");
-
-	tcase_add_checked_fixture(world_case, hand_open, hand_close);
-	tcase_add_test(world_case, it_rests_and_goes_on);
-	tcase_add_test(world_case, it_begins_paused);
-	tcase_add_test(world_case, slow_is_no_hindrance);
-	tcase_add_test(world_case, given_up_it_is_over_and_the_bits_stay);
-	tcase_add_test(world_case, it_was_over_before);
-	tcase_add_test(pure, sizes_are_whole_blocks);
-	tcase_add_test(pure, the_rate_follows);
-	tcase_add_test(world_case, many_take_turns);
-	tcase_add_test(world_case, after_stop_it_says_nothing);
-	suite_add_tcase(suite, world_case);
-	suite_add_tcase(suite, pure);
-	return suite_run(suite);
-}

@@ -3,6 +3,8 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/volio/volio_vios.h"
 
+TEST_CASE("all", .setup = world_open, .teardown = world_close);
+
 START_TEST(only_the_failed_plex_is_told)
 {
 	struct volconf *other = hand_conf(2, 0, 0, REGIONS);
@@ -135,7 +137,7 @@ START_TEST(an_outage_is_waited_out)
 }
 END_TEST
 
-START_TEST(nothing_is_stranded_for_ever)
+START_LOOP_TEST(nothing_is_stranded_for_ever, 0, 2)
 {
 	bool outage = _i == 1;
 
@@ -207,24 +209,3 @@ START_TEST(a_failed_flush_waits_until_its_plex_is_gone)
 	ck_assert_uint_eq(failed, 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_parked");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, world_open, world_close);
-	tcase_add_test(all, only_the_failed_plex_is_told);
-	tcase_add_test(all, a_shut_gate_does_not_count);
-	tcase_add_test(all, a_held_write_outlasts_a_stall_of_corosync);
-	tcase_add_test(all, a_queued_read_outlasts_a_stall_of_corosync);
-	tcase_add_test(all, writes_fail_for_a_while);
-	tcase_add_test(all, nothing_is_parked_in_a_dead_volume);
-	tcase_add_test(all, an_outage_is_waited_out);
-	tcase_add_loop_test(all, nothing_is_stranded_for_ever, 0, 2);
-	tcase_add_test(all, a_flush_is_not_tried_again);
-	tcase_add_test(all, nothing_is_stranded_in_a_dead_volume);
-	tcase_add_test(all, a_failed_flush_waits_until_its_plex_is_gone);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -41,6 +41,8 @@ static int sh(const char *line)
 	return system(command);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(nothing_is_there)
 {
 	ck_assert_int_eq(place_check(root, path, reason), 0);
@@ -75,7 +77,7 @@ static const struct {
 	{ "touch dsk", "/dsk: ", "a file", "test -f dsk" },
 };
 
-START_TEST(something_is_in_the_way)
+START_LOOP_TEST(something_is_in_the_way, 0, VX_COUNT_OF(obstacles))
 {
 	char start[256];
 
@@ -156,20 +158,3 @@ START_TEST(the_root_may_be_a_link)
 	ck_assert_int_eq(sh("test -S elsewhere/dsk/data/vol1"), 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_place");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, nothing_is_there);
-	tcase_add_loop_test(all, something_is_in_the_way, 0, VX_COUNT_OF(obstacles));
-	tcase_add_test(all, a_socket_with_another_name_stays);
-	tcase_add_test(all, the_node_of_a_loop_device);
-	tcase_add_test(all, a_link_that_leads_nowhere_goes);
-	tcase_add_test(all, a_folder_that_others_use_stays);
-	tcase_add_test(all, the_root_may_be_a_link);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

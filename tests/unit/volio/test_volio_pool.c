@@ -61,6 +61,8 @@ static void pool_close(void)
 	world_close();
 }
 
+TEST_CASE("pool", .setup = pool_open, .teardown = pool_close);
+
 START_TEST(a_volume_has_its_reserve_when_the_pool_is_empty)
 {
 	ck_assert_uint_eq(take_all(0), VX_VOLUME_REQUESTS);
@@ -234,22 +236,3 @@ START_TEST(a_waiter_gets_what_other_volumes_have_returned)
 	ck_assert_uint_gt(taken_count[vios - 1], VX_VOLUME_RESERVE);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio pool");
-	TCase *tcase = tcase_create("pool");
-
-	tcase_add_checked_fixture(tcase, pool_open, pool_close);
-	tcase_add_test(tcase, a_volume_has_its_reserve_when_the_pool_is_empty);
-	tcase_add_test(tcase, busy_volumes_end_up_with_equal_shares);
-	tcase_add_test(tcase, suspended_volumes_leave_a_third_of_the_pool);
-	tcase_add_test(tcase, a_second_thread_gets_its_share_of_the_chunks);
-	tcase_add_test(tcase, a_timed_out_buffer_stays_with_its_volume);
-	tcase_add_test(tcase, idle_buffers_go_back_to_the_kernel);
-	tcase_add_test(tcase, a_waiter_gets_what_other_volumes_have_returned);
-	tcase_add_test(tcase, locked_pages_are_released_too);
-	tcase_add_test(tcase, long_requests_that_hang_leave_child_ios_to_others);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -60,7 +60,9 @@ static void ask_at_random(struct range_lock *one, uint64_t base, unsigned int sp
 	ck_assert(held == model_is_free(model_count - 1));
 }
 
-START_TEST(locks_are_granted_as_by_the_list)
+TEST_CASE("range lock", .timeout_s = 60);
+
+START_LOOP_TEST(locks_are_granted_as_by_the_list, 0, 32)
 {
 	static const unsigned int space_bits[] = { 7, 14, 20, 24, 27, 32, 44, 62 };
 	size_t locks = _i / 8 % 3 == 0 ? 12 : LOCKS;
@@ -120,22 +122,10 @@ static uint64_t cost_at_depth(enum pattern pattern, uint64_t depth)
 }
 
 /* A list takes as many steps as there are locks. */
-START_TEST(a_write_costs_a_few_steps_at_any_depth)
+START_LOOP_TEST(a_write_costs_a_few_steps_at_any_depth, 0, PATTERNS)
 {
 	for (uint64_t depth = 1; depth <= VX_VOLUME_REQUESTS; depth *= 4) {
 		ck_assert_uint_le(cost_at_depth((enum pattern)_i, depth), 600);
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio range lock");
-	TCase *tcase = tcase_create("range lock");
-
-	tcase_set_timeout(tcase, 60);
-	tcase_add_loop_test(tcase, locks_are_granted_as_by_the_list, 0, 32);
-	tcase_add_loop_test(tcase, a_write_costs_a_few_steps_at_any_depth, 0, PATTERNS);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -32,6 +32,8 @@ static void use_log(void)
 	ck_assert_uint_eq(ended, 1);
 }
 
+TEST_CASE("all", .setup = world_open, .teardown = world_close);
+
 /* The next flush would succeed: Linux tells it once. */
 START_TEST(a_failed_flush_clears_no_marks)
 {
@@ -423,7 +425,7 @@ START_TEST(zeroes_are_written_where_no_hole_can_be_made)
 END_TEST
 
 /* V52; _i: an application has just used the lane. */
-START_TEST(a_copy_makes_room_for_applications)
+START_LOOP_TEST(a_copy_makes_room_for_applications, 0, 2)
 {
 	const struct copy_extent extent = { .end = VX_WINDOW_BYTES, .targets = 2 };
 	struct copy_job job = { .length = VX_WINDOW_BYTES, .extent = &extent, .extents = 1 };
@@ -437,29 +439,3 @@ START_TEST(a_copy_makes_room_for_applications)
 	ck_assert(done);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_request");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, world_open, world_close);
-	tcase_add_test(all, a_failed_flush_clears_no_marks);
-	tcase_add_test(all, a_failed_flush_is_no_clean_end);
-	tcase_add_test(all, durable_zeroes_wait_for_their_flush);
-	tcase_add_test(all, who_waits_comes_before_newcomers);
-	tcase_add_test(all, a_free_request_goes_to_who_can_use_it);
-	tcase_add_test(all, who_waits_for_a_volume_that_is_stopped_fails);
-	tcase_add_test(all, who_waits_goes_on_in_larger_blocks);
-	tcase_add_test(all, what_ends_in_parts_is_told);
-	tcase_add_test(all, a_lost_cache_is_told);
-	tcase_add_test(all, a_mark_stays_until_it_is_equal);
-	tcase_add_test(all, a_lost_cache_keeps_its_marks);
-	tcase_add_test(all, who_waits_for_the_log_may_have_written);
-	tcase_add_test(all, the_gate_keeps_the_order);
-	tcase_add_test(all, what_was_opened_before_it_became_read_only_cannot_write);
-	tcase_add_test(all, zeroes_are_written_where_no_hole_can_be_made);
-	tcase_add_loop_test(all, a_copy_makes_room_for_applications, 0, 2);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

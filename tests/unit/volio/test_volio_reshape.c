@@ -22,7 +22,7 @@ static struct volconf conf_of(uint64_t grains, uint64_t region_grains)
 }
 
 /* Nothing that was dirty becomes clean, new space is dirty, and no region without reason. */
-START_TEST(as_block_by_block)
+START_LOOP_TEST(as_block_by_block, 0, 300)
 {
 	uint64_t grains[2], region[2], old_map[GRAINS_MOST / 64 + 1] = { 0 };
 	uint64_t map[GRAINS_MOST / 64 + 1] = { 0 }, wanted[GRAINS_MOST / 64 + 1] = { 0 };
@@ -63,14 +63,3 @@ START_TEST(one_plex_has_no_map)
 	ck_assert(!reshape_is_needed(&two, &one));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_reshape");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, as_block_by_block, 0, 300);
-	tcase_add_test(all, one_plex_has_no_map);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -269,7 +269,9 @@ static bool world_run(struct world *world, bool may_stop)
 	return true;
 }
 
-START_TEST(everything_is_copied_and_then_clean)
+TEST_CASE("resync", .timeout_s = 60);
+
+START_LOOP_TEST(everything_is_copied_and_then_clean, 0, 100)
 {
 	static const uint64_t region_bytes[] = { 65536, 262144, 4194304, 16777216 };
 	struct world world = { .region_bytes = region_bytes[_i % 4],
@@ -295,7 +297,7 @@ START_TEST(everything_is_copied_and_then_clean)
 END_TEST
 
 /* What is told after the end is there when the next one begins. */
-START_TEST(what_is_told_to_differ_is_copied)
+START_LOOP_TEST(what_is_told_to_differ_is_copied, 0, 60)
 {
 	static const uint64_t region_bytes[] = { 65536, 262144, 16777216 };
 	struct world world = { .region_bytes = region_bytes[_i % 3],
@@ -324,7 +326,7 @@ START_TEST(what_is_told_to_differ_is_copied)
 END_TEST
 
 /* The one that cannot be copied is the last that is left, and blocks nobody meanwhile. */
-START_TEST(what_cannot_be_copied_waits)
+START_LOOP_TEST(what_cannot_be_copied_waits, 0, 10)
 {
 	struct world world = { .region_bytes = _i % 2 == 0 ? 262144 : 16777216,
 			       .bad = _i % 3 == 0 ? 7 : REGIONS - 1 };
@@ -359,17 +361,3 @@ START_TEST(what_needs_no_copy_is_one_window)
 	resync_free(&resync);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio resync");
-	TCase *tcase = tcase_create("resync");
-
-	tcase_set_timeout(tcase, 60);
-	tcase_add_loop_test(tcase, everything_is_copied_and_then_clean, 0, 100);
-	tcase_add_loop_test(tcase, what_cannot_be_copied_waits, 0, 10);
-	tcase_add_test(tcase, what_needs_no_copy_is_one_window);
-	tcase_add_loop_test(tcase, what_is_told_to_differ_is_copied, 0, 60);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -44,6 +44,8 @@ static void setup(void)
 	ck_assert_int_eq(fclose(file), 0);
 }
 
+TEST_CASE("all", .setup = setup);
+
 START_TEST(nothing_was_left)
 {
 	ck_assert_int_eq(settle_run(true, LIMIT_MS, reason), 0);
@@ -95,17 +97,3 @@ START_TEST(a_start_waits_for_who_settles)
 	ck_assert_int_eq(settle_run(true, LIMIT_MS, reason), 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_settle");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, NULL);
-	tcase_add_test(all, nothing_was_left);
-	tcase_add_test(all, all_io_is_over);
-	tcase_add_test(all, a_disk_is_not_there);
-	tcase_add_test(all, a_start_waits_for_who_settles);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

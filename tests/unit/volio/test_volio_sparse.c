@@ -23,7 +23,7 @@ static const struct {
 	{ 3, 2, (3 * STRIPE) + STEP, 3 * STRIPE },
 };
 
-START_TEST(exactly_the_regions_with_a_subdisk_are_copied)
+START_LOOP_TEST(exactly_the_regions_with_a_subdisk_are_copied, 0, VX_COUNT_OF(cases))
 {
 	struct layout_column column[3] = { 0 };
 	struct volconf_plex plex = {
@@ -64,14 +64,3 @@ START_TEST(exactly_the_regions_with_a_subdisk_are_copied)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio sparse");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, exactly_the_regions_with_a_subdisk_are_copied, 0,
-			    VX_COUNT_OF(cases));
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

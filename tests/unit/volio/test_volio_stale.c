@@ -534,7 +534,7 @@ static void world_step(void)
 	}
 }
 
-START_TEST(what_is_complete_is_equal)
+START_LOOP_TEST(what_is_complete_is_equal, 0, 40)
 {
 	memset(&w, 0, sizeof(w));
 	srand((unsigned int)_i);
@@ -553,17 +553,3 @@ START_TEST(what_is_complete_is_equal)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_stale");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, a_new_attach_lacks_all);
-	tcase_add_test(all, attaches_are_not_mixed_up);
-	tcase_add_test(all, what_is_told_is_taken);
-	tcase_add_test(all, what_the_log_kept_is_taken);
-	tcase_add_loop_test(all, what_is_complete_is_equal, 0, 40);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

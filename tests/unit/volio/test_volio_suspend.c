@@ -63,6 +63,8 @@ static void check_answer(int error)
 	resume();
 }
 
+TEST_CASE("all", .setup = hand_open, .teardown = hand_close);
+
 START_TEST(nothing_is_clean_that_was_not_flushed)
 {
 	world_open(hand_conf(2, 0, 0, REGIONS), false);
@@ -141,7 +143,7 @@ static void on_done(struct io_request *request, int error)
 }
 
 /* One that no plex took, without a view, so that nothing is told (V12); one that is parked. */
-START_TEST(nothing_is_clean_after_a_failed_write)
+START_LOOP_TEST(nothing_is_clean_after_a_failed_write, 0, 2)
 {
 	struct io_request *request;
 
@@ -177,19 +179,3 @@ START_TEST(no_map_is_written_late)
 	world_close();
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_suspend");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, hand_open, hand_close);
-	tcase_add_test(all, nothing_is_clean_that_was_not_flushed);
-	tcase_add_test(all, nothing_is_clean_while_the_node_leaves);
-	tcase_add_test(all, one_plex_is_clean);
-	tcase_add_test(all, nothing_is_clean_that_is_being_recovered);
-	tcase_add_loop_test(all, nothing_is_clean_after_a_failed_write, 0, 2);
-	tcase_add_test(all, no_map_is_written_late);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

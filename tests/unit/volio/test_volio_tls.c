@@ -43,6 +43,8 @@ static void teardown(void)
 	tls_free(server);
 }
 
+TEST_CASE("tls", .teardown = teardown);
+
 START_TEST(another_key_is_refused)
 {
 	ck_assert_int_eq(shake_hands(&other), -EKEYREJECTED);
@@ -94,17 +96,3 @@ START_TEST(whole_records_fit_as_long_as_there_is_room)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio tls");
-	TCase *tcase = tcase_create("tls");
-
-	tcase_add_checked_fixture(tcase, NULL, teardown);
-	tcase_add_test(tcase, another_key_is_refused);
-	tcase_add_test(tcase, the_data_arrive_and_cannot_be_read_on_the_way);
-	tcase_add_test(tcase, a_changed_byte_ends_the_connection);
-	tcase_add_test(tcase, whole_records_fit_as_long_as_there_is_room);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -168,20 +168,3 @@ START_TEST(the_limit_of_devices_is_raised_or_named)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio ublk");
-	TCase *tcase = tcase_create("ublk");
-
-	tcase_add_test(tcase, recovery_is_never_chosen);
-	tcase_add_test(tcase, sizes_become_powers_of_two_that_divide_them);
-	tcase_add_test(tcase, data_go_in_one_piece);
-	tcase_add_test(tcase, zeroes_become_a_hole_only_in_whole_blocks_and_if_allowed);
-	tcase_add_test(tcase, impossible_requests_are_refused);
-	tcase_add_test(tcase, no_error_asks_the_kernel_to_retry);
-	tcase_add_test(tcase, huge_stripes_are_reported_as_256_mib);
-	tcase_add_test(tcase, the_limit_of_devices_is_raised_or_named);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -39,14 +39,3 @@ START_TEST(names_of_processes)
 	ck_assert_str_eq(name, "?");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_users");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, a_mount_has_a_name);
-	tcase_add_test(all, names_of_processes);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

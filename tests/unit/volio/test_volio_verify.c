@@ -120,6 +120,8 @@ static void spoil(void)
 	content[2][BLOCKS - 1] = 5;
 }
 
+TEST_CASE("all", .setup = hand_open, .teardown = hand_close);
+
 START_TEST(all_is_found)
 {
 	open_volume(false);
@@ -159,7 +161,7 @@ START_TEST(all_is_made_equal)
 END_TEST
 
 /* V174. The blocks lie at both ends of a piece, beside one without a majority and one that the source wins. */
-START_TEST(the_majority_wins)
+START_LOOP_TEST(the_majority_wins, 0, 2)
 {
 	static const uint32_t block[][1 + PLEXES + 1] = { /* its number, each plex, and the result */
 		{ 0, 9, 1, 1, 1 }, { 1, 9, 2, 2, 2 }, { 2, 3, 4, 5, 3 }, { 3, 6, 6, 9, 6 }, { 31, 9, 7, 7, 7 }, { 32, 9, 8, 8, 8 },
@@ -404,6 +406,8 @@ END_TEST
 
 /* ---- pure ---- */
 
+TEST_CASE("pure");
+
 START_TEST(places_are_runs)
 {
 	struct places *places = calloc(1, sizeof(*places));
@@ -424,25 +428,3 @@ START_TEST(places_are_runs)
 	free(places);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_verify");
-	TCase *all = tcase_create("all"), *pure = tcase_create("pure");
-
-	tcase_add_checked_fixture(all, hand_open, hand_close);
-	tcase_add_test(all, all_is_found);
-	tcase_add_test(all, all_is_made_equal);
-	tcase_add_loop_test(all, the_majority_wins, 0, 2);
-	tcase_add_test(all, a_source_that_cannot_be_repaired_is_not_copied);
-	tcase_add_test(all, what_is_to_be_copied_comes_first);
-	tcase_add_test(all, an_attach_ends_with_its_transaction);
-	tcase_add_test(all, what_cannot_be_read_differs);
-	tcase_add_test(all, it_is_paused_and_given_up);
-	tcase_add_test(all, a_change_of_the_volume);
-	tcase_add_test(all, nobody_writes_where_it_is_compared);
-	tcase_add_test(pure, places_are_runs);
-	suite_add_tcase(suite, all);
-	suite_add_tcase(suite, pure);
-	return suite_run(suite);
-}

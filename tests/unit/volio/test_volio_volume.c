@@ -19,6 +19,8 @@
 
 /* ---- a change ---- */
 
+TEST_CASE("all", .setup = hand_open, .teardown = hand_close);
+
 /* Another load ends just then and looks for resyncs that are to begin. */
 START_TEST(a_new_attach_is_seen_at_once)
 {
@@ -133,7 +135,7 @@ END_TEST
 /* ---- the end ---- */
 
 /* STOP, or another thing that is told to all volumes, comes between any two turns. */
-START_TEST(nothing_is_sent_to_a_volume_that_is_gone)
+START_LOOP_TEST(nothing_is_sent_to_a_volume_that_is_gone, 0, 2)
 {
 	world_open(hand_conf(2, 0, 0, REGIONS), false);
 	world_begin();
@@ -223,7 +225,7 @@ static void write_done(struct io_request *request, int error)
 }
 
 /* Its disk hangs, and its group is given up by force. */
-START_TEST(a_volume_that_goes_has_writes_still)
+START_LOOP_TEST(a_volume_that_goes_has_writes_still, 0, 2)
 {
 	struct io_request *request;
 
@@ -300,22 +302,3 @@ START_TEST(the_owner_stays_the_same)
 	volconf_free(&hand.iod.disks, detached);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio_volume");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, hand_open, hand_close);
-	tcase_add_test(all, a_new_attach_is_seen_at_once);
-	tcase_add_test(all, new_space_is_seen_at_once);
-	tcase_add_test(all, a_resync_of_before_does_not_go_on);
-	tcase_add_test(all, a_resync_ends_with_the_other_plex);
-	tcase_add_test(all, a_stop_keeps_what_is_left);
-	tcase_add_loop_test(all, nothing_is_sent_to_a_volume_that_is_gone, 0, 2);
-	tcase_add_test(all, each_window_is_kept_for_the_loading);
-	tcase_add_loop_test(all, a_volume_that_goes_has_writes_still, 0, 2);
-	tcase_add_test(all, the_owner_stays_the_same);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

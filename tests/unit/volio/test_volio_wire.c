@@ -94,16 +94,3 @@ START_TEST(a_request_has_a_bounded_length)
 	ck_assert_int_eq(wire_request_decode(bytes, &decoded, &cookie), -EPROTO);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("volio wire");
-	TCase *tcase = tcase_create("wire");
-
-	tcase_add_test(tcase, only_the_same_key_is_accepted);
-	tcase_add_test(tcase, every_byte_is_covered_by_a_proof);
-	tcase_add_test(tcase, a_recorded_answer_is_refused);
-	tcase_add_test(tcase, a_request_has_a_bounded_length);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

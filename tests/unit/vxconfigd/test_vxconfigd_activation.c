@@ -98,17 +98,3 @@ START_TEST(a_mode_of_a_newer_version_is_none)
 	ck_assert(!activation_admit(&map, 1, (Vx__Activation)17));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("activation");
-	TCase *tcase = tcase_create("activation");
-
-	tcase_add_test(tcase, matrix);
-	tcase_add_test(tcase, each_node_against_all_others);
-	tcase_add_test(tcase, an_unknown_mode_is_refused);
-	tcase_add_test(tcase, names);
-	tcase_add_test(tcase, a_mode_of_a_newer_version_is_none);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -58,6 +58,9 @@ static void expect_fit(uint64_t units, size_t plexes, bool fits)
 	}
 }
 
+/* thousands of changes: ten seconds of a CPU that others use as well */
+TEST_CASE("all", .teardown = teardown, .timeout_s = 240);
+
 START_TEST(disks_of_one_size)
 {
 	GROUP(100, 100, 100);
@@ -456,25 +459,3 @@ START_TEST(random_lives_keep_the_rules)
 	GROUP(8);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_allocate");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, NULL, teardown);
-	tcase_set_timeout(all, 240); /* thousands of changes: ten seconds of a CPU that others use as well */
-	tcase_add_test(all, disks_of_one_size);
-	tcase_add_test(all, disks_of_many_sizes);
-	tcase_add_test(all, sizes_are_rounded_up);
-	tcase_add_test(all, volumes_spread_over_disks);
-	tcase_add_test(all, holes_that_fit_come_first);
-	tcase_add_test(all, logs_take_what_disks_there_are);
-	tcase_add_test(all, plexes_have_few_subdisks);
-	tcase_add_test(all, odd_subdisks_are_kept_clear_of);
-	tcase_add_test(all, free_extents_are_told);
-	tcase_add_test(all, max_size_is_exact);
-	tcase_add_test(all, random_lives_keep_the_rules);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -35,6 +35,8 @@ static const char *column_disk(const char *plex_name, uint32_t column)
 	return "";
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(excluded_disks_get_nothing)
 {
 	sample_do(s, "vxassist -g data make v 10m !d1 !dm:d2");
@@ -117,7 +119,7 @@ static const char *const growing[] = {
 	"vxassist -g data make v 10m layout=stripe-mirror ncol=2",
 };
 
-START_TEST(maxgrow_is_exactly_what_growby_accepts)
+START_LOOP_TEST(maxgrow_is_exactly_what_growby_accepts, 0, VX_COUNT_OF(growing))
 {
 	Vx__Reply *reply = PROTO_NEW(vx__reply, Vx__Reply);
 	struct sample_words *words = malloc(sizeof(*words));
@@ -253,27 +255,3 @@ START_TEST(a_verb_waits_for_the_protocol_of_its_feature)
 	sample_do(s, "vxassist -g data make v 1m");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_assist");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, excluded_disks_get_nothing);
-	tcase_add_test(all, an_enclosure_stands_for_its_disks);
-	tcase_add_test(all, ordered_fills_a_column_then_a_stripe_then_a_mirror);
-	tcase_add_test(all, nospan_and_contig_limit_a_column);
-	tcase_add_test(all, concat_mirror_is_layered_and_grows);
-	tcase_add_loop_test(all, maxgrow_is_exactly_what_growby_accepts, 0, VX_COUNT_OF(growing));
-	tcase_add_test(all, tags_are_set_renamed_and_removed);
-	tcase_add_test(all, only_the_report_of_a_zeroing_ends_it);
-	tcase_add_test(all, a_layered_volume_waits_for_its_last_column);
-	tcase_add_test(all, only_an_empty_volume_is_zeroed_later);
-	tcase_add_test(all, a_plex_that_is_not_zeroed_never_counts_as_current);
-	tcase_add_test(all, a_volume_that_an_older_release_offered_is_not_zeroed);
-	tcase_add_test(all, a_restored_volume_is_not_zeroed_again);
-	tcase_add_test(all, a_verb_waits_for_the_protocol_of_its_feature);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -39,6 +39,8 @@ static int synced(const char *vol, const uint64_t *attach, size_t count)
 	return error;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(a_mirror_is_added)
 {
 	uint64_t attach;
@@ -331,26 +333,3 @@ START_TEST(disks_that_are_away_get_nothing)
 	sample_do(s, "vxassist -g data make c 1m d1"); /* who names it means it: the nodes decide */
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_attach");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, a_mirror_is_added);
-	tcase_add_test(all, mirrors_are_as_the_others);
-	tcase_add_test(all, a_plex_is_moved);
-	tcase_add_test(all, a_plex_is_moved_no_more);
-	tcase_add_test(all, a_volume_is_copied);
-	tcase_add_test(all, what_cannot_be_moved);
-	tcase_add_test(all, attaches_begin_again_with_the_volume);
-	tcase_add_test(all, what_cannot_be_attached);
-	tcase_add_test(all, logs_come_and_go);
-	tcase_add_test(all, mirrors_are_removed);
-	tcase_add_test(all, vxrecover_attaches);
-	tcase_add_test(all, half_attached_is_checked);
-	tcase_add_test(all, disks_that_are_away_get_nothing);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

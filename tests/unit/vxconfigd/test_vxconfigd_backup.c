@@ -31,6 +31,8 @@ static Vx__Config *config_of(const char *text, size_t length)
 	return config;
 }
 
+TEST_CASE("backup", .timeout_s = 120);
+
 START_TEST(a_mistake_is_refused_with_its_line)
 {
 	static const char text[] = "\xef\xbb\xbf# saved\r\n\r\nvol v\r\n  len = lots\r\n";
@@ -160,17 +162,3 @@ START_TEST(only_a_proven_and_free_device_is_restored)
 	ck_assert(restore_may_write(&wanted, &device, "x", text));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd backup");
-	TCase *tcase = tcase_create("backup");
-
-	tcase_set_timeout(tcase, 120);
-	tcase_add_test(tcase, a_mistake_is_refused_with_its_line);
-	tcase_add_test(tcase, damaged_text_is_refused_or_survives_a_backup);
-	tcase_add_test(tcase, the_backup_from_before_a_removal_outlasts_other_changes);
-	tcase_add_test(tcase, only_a_proven_and_free_device_is_restored);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -8,6 +8,8 @@
 
 #include "tests/unit/vxconfigd/region_group.h"
 
+TEST_CASE("core", .setup = group_create, .teardown = group_free);
+
 /* D16 */
 START_TEST(claims)
 {
@@ -137,18 +139,3 @@ START_TEST(claims_of_many_groups)
 	ck_assert_uint_eq(all.epoch[1], E2 + 1);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("claims");
-	TCase *core = tcase_create("core");
-
-	tcase_add_checked_fixture(core, group_create, group_free);
-	tcase_add_test(core, claims);
-	tcase_add_test(core, a_claim_on_an_empty_copy_does_not_count);
-	tcase_add_test(core, open_claims);
-	tcase_add_test(core, claims_at_the_same_time);
-	tcase_add_test(core, claims_of_many_groups);
-	suite_add_tcase(suite, core);
-	return suite_run(suite);
-}

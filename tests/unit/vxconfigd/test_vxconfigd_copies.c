@@ -45,6 +45,8 @@ static const char *copy_state(const char *disk)
 	return "none";
 }
 
+TEST_CASE("core", .setup = group_create, .teardown = group_free, .timeout_s = 120);
+
 START_TEST(new_group)
 {
 	check_read(0, 1, 1);
@@ -130,7 +132,7 @@ START_TEST(nothing_there)
 END_TEST
 
 /* D12, D13; K = 3: any one copy may be missing, stale or torn; with two missing nothing is believed. */
-START_TEST(one_copy_away)
+START_LOOP_TEST(one_copy_away, 0, 3)
 {
 	size_t away = (size_t)_i;
 	char disk[] = { 'd', (char)('1' + away), '\0' };
@@ -564,37 +566,3 @@ START_TEST(late_disk)
 	world_end(&world);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("copies");
-	TCase *core = tcase_create("core");
-
-	tcase_add_checked_fixture(core, group_create, group_free);
-	tcase_add_test(core, new_group);
-	tcase_add_test(core, a_change_of_several_requests);
-	tcase_add_test(core, one_copy_names_nobody);
-	tcase_add_test(core, nothing_there);
-	tcase_add_loop_test(core, one_copy_away, 0, 3);
-	tcase_add_test(core, two_copies_away);
-	tcase_add_test(core, two_records_of_one_sequence);
-	tcase_add_test(core, two_checkpoints_of_one_sequence);
-	tcase_add_test(core, record_against_checkpoint);
-	tcase_add_test(core, equal_by_two_ways);
-	tcase_add_test(core, newer_version_stops);
-	tcase_add_test(core, full_journal_is_checkpointed);
-	tcase_add_test(core, first_append_after_a_restart);
-	tcase_add_test(core, clean_close);
-	tcase_add_test(core, set_changes);
-	tcase_add_test(core, joining_is_finished_first);
-	tcase_add_test(core, set_of_an_empty_copy);
-	tcase_add_test(core, rotten_journal_is_left_out);
-	tcase_add_test(core, empty_copy_is_no_witness);
-	tcase_add_test(core, only_copies_are_missing);
-	tcase_add_test(core, set_grows_and_crashes);
-	tcase_add_test(core, forced);
-	tcase_add_test(core, late_disk);
-	tcase_set_timeout(core, 120);
-	suite_add_tcase(suite, core);
-	return suite_run(suite);
-}

@@ -44,6 +44,8 @@ static int append(uint64_t seq)
 	return error;
 }
 
+TEST_CASE("all", .setup = set_up);
+
 START_TEST(it_is_not_written)
 {
 	look(3);
@@ -65,15 +67,3 @@ START_TEST(most_are_gone)
 	ck_assert_int_eq(append(2), 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_copies_gone");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, set_up, NULL);
-	tcase_add_test(all, it_is_not_written);
-	tcase_add_test(all, most_are_gone);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

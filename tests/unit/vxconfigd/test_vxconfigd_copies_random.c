@@ -119,7 +119,9 @@ static void one_life(struct model *model, uint64_t *epoch, uint64_t *next_number
 	}
 }
 
-START_TEST(random_lives)
+TEST_CASE("core", .setup = group_create, .teardown = group_free, .timeout_s = 120);
+
+START_LOOP_TEST(random_lives, 0, getenv("VXHA_SEEDS") != NULL ? atoi(getenv("VXHA_SEEDS")) : 60)
 {
 	struct model model;
 	uint64_t epoch = E1, number = 2, writer = 100;
@@ -153,16 +155,3 @@ START_TEST(random_lives)
 	world_end(&world);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("copies_random");
-	TCase *core = tcase_create("core");
-	int seeds = getenv("VXHA_SEEDS") != NULL ? atoi(getenv("VXHA_SEEDS")) : 60;
-
-	tcase_add_checked_fixture(core, group_create, group_free);
-	tcase_add_loop_test(core, random_lives, 0, seeds);
-	tcase_set_timeout(core, 120);
-	suite_add_tcase(suite, core);
-	return suite_run(suite);
-}

@@ -56,6 +56,8 @@ static void tear_step(struct memdisk *disk, const struct copy_write *write, bool
 	memdisk_write(disk, write);
 }
 
+TEST_CASE("copy", .timeout_s = 60);
+
 /* D8 */
 START_TEST(torn_checkpoint)
 {
@@ -153,7 +155,7 @@ START_TEST(torn_claim)
 END_TEST
 
 /* A crash after any write of a random history, compared with a model of two numbers. */
-START_TEST(random_histories)
+START_LOOP_TEST(random_histories, 0, 40)
 {
 	unsigned int seed = (unsigned int)_i + 1;
 	struct memdisk disk;
@@ -271,7 +273,7 @@ START_TEST(damaged_copy_is_not_believed)
 END_TEST
 
 /* Any bytes at all behind a good label: an error or a content, never a crash or a read outside. */
-START_TEST(random_regions)
+START_LOOP_TEST(random_regions, 0, 20)
 {
 	unsigned int seed = (unsigned int)_i + 77;
 	struct memdisk disk;
@@ -307,20 +309,3 @@ START_TEST(random_regions)
 	memdisk_free(&disk);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("copy_image");
-	TCase *copy = tcase_create("copy");
-
-	tcase_add_test(copy, torn_checkpoint);
-	tcase_add_test(copy, torn_append);
-	tcase_add_test(copy, torn_claim);
-	tcase_add_loop_test(copy, random_histories, 0, 40);
-	tcase_add_test(copy, record_of_another_checkpoint);
-	tcase_add_test(copy, damaged_copy_is_not_believed);
-	tcase_add_loop_test(copy, random_regions, 0, 20);
-	tcase_set_timeout(copy, 60);
-	suite_add_tcase(suite, copy);
-	return suite_run(suite);
-}

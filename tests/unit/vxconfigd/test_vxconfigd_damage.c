@@ -101,7 +101,9 @@ static void check_d2_counts(uint64_t seq)
 	world.failing[0] = false;
 }
 
-START_TEST(is_told_and_not_believed)
+TEST_CASE("core", .setup = group_create, .teardown = group_free);
+
+START_LOOP_TEST(is_told_and_not_believed, 0, DAMAGE_COUNT)
 {
 	damage(_i);
 	restart(THREE);
@@ -115,7 +117,7 @@ START_TEST(is_told_and_not_believed)
 END_TEST
 
 /* Who writes does not know of it until somebody reads. */
-START_TEST(next_change_mends_it)
+START_LOOP_TEST(next_change_mends_it, 0, DAMAGE_COUNT)
 {
 	damage(_i);
 	check_group(3, damage_table[_i].words);
@@ -129,7 +131,7 @@ START_TEST(next_change_mends_it)
 }
 END_TEST
 
-START_TEST(takeover_mends_it)
+START_LOOP_TEST(takeover_mends_it, 0, DAMAGE_COUNT)
 {
 	damage(_i);
 	restart(THREE);
@@ -147,7 +149,7 @@ START_TEST(takeover_mends_it)
 END_TEST
 
 /* A promise that was lost may have been on d2 and d3: with d1 and d2 alone nothing is written. */
-START_TEST(lost_promise_is_no_vote)
+START_LOOP_TEST(lost_promise_is_no_vote, 0, 3)
 {
 	struct memdisk *disk = &world.disk[1];
 	size_t length = (size_t)disk->blocks * VX_BLOCK;
@@ -213,7 +215,7 @@ START_TEST(newest_header_is_replaced)
 END_TEST
 
 /* R12: the one copy that says that nobody is left is one that is believed. */
-START_TEST(closing_passes_it_over)
+START_LOOP_TEST(closing_passes_it_over, 0, DAMAGE_COUNT)
 {
 	damage(_i);
 	world.failing[0] = true;
@@ -233,7 +235,7 @@ START_TEST(closing_passes_it_over)
 END_TEST
 
 /* Power goes at any write of the mending: the old or the new content, and d2 mended or still marked. */
-START_TEST(crash_while_it_is_mended)
+START_LOOP_TEST(crash_while_it_is_mended, 0, DAMAGE_COUNT)
 {
 	for (int crash = 0; crash < 10; crash++) {
 		group_free();
@@ -271,21 +273,3 @@ START_TEST(crash_while_it_is_mended)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("damage");
-	TCase *core = tcase_create("core");
-
-	tcase_add_checked_fixture(core, group_create, group_free);
-	tcase_add_loop_test(core, is_told_and_not_believed, 0, DAMAGE_COUNT);
-	tcase_add_loop_test(core, next_change_mends_it, 0, DAMAGE_COUNT);
-	tcase_add_loop_test(core, takeover_mends_it, 0, DAMAGE_COUNT);
-	tcase_add_loop_test(core, lost_promise_is_no_vote, 0, 3);
-	tcase_add_test(core, lost_promise_is_no_witness);
-	tcase_add_test(core, newest_header_is_replaced);
-	tcase_add_loop_test(core, closing_passes_it_over, 0, DAMAGE_COUNT);
-	tcase_add_loop_test(core, crash_while_it_is_mended, 0, DAMAGE_COUNT);
-	suite_add_tcase(suite, core);
-	return suite_run(suite);
-}

@@ -36,6 +36,8 @@ static void file_write(const char *name, off_t offset, const void *data, size_t 
 	close(fd);
 }
 
+TEST_CASE("files", .setup = files_setup, .teardown = files_teardown, .timeout_s = 60);
+
 START_TEST(scan_and_setup)
 {
 	const struct disk *disk;
@@ -416,25 +418,3 @@ START_TEST(copies_lose_a_file)
 	settle(copies);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("disk");
-	TCase *files = tcase_create("files");
-
-	tcase_add_checked_fixture(files, files_setup, files_teardown);
-	tcase_add_test(files, scan_and_setup);
-	tcase_add_test(files, setup_refuses);
-	tcase_add_test(files, read_only_file);
-	tcase_add_test(files, owners);
-	tcase_add_test(files, stamps);
-	tcase_add_test(files, two_paths);
-	tcase_add_test(files, probe);
-	tcase_add_test(files, copies_on_files);
-	tcase_add_test(files, force_is_for_one_operation);
-	tcase_add_test(files, copies_lose_a_file);
-	tcase_add_test(files, copies_of_new_disks_while_read);
-	tcase_set_timeout(files, 60);
-	suite_add_tcase(suite, files);
-	return suite_run(suite);
-}

@@ -17,6 +17,8 @@ static void teardown(void)
 	sample_free(s);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(spare_and_reserved_disks_are_used_only_if_named)
 {
 	sample_do(s, "vxedit -g data set spare=on d1 d2");
@@ -138,21 +140,3 @@ START_TEST(no_enclosure_holds_most_configuration_copies)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_disk_policy");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, spare_and_reserved_disks_are_used_only_if_named);
-	tcase_add_test(all, flags_are_checked);
-	tcase_add_test(all, tags_are_set_replaced_and_removed);
-	tcase_add_test(all, mirrors_and_logs_lie_in_different_enclosures);
-	tcase_add_test(all, a_layered_volume_passes_the_rule_to_its_columns);
-	tcase_add_test(all, a_rule_is_broken_only_by_force);
-	tcase_add_test(all, no_enclosure_holds_most_configuration_copies);
-	tcase_add_test(all, a_dry_run_shows_the_tags_that_change);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

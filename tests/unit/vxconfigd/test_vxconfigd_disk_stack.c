@@ -21,7 +21,9 @@ static const struct {
 	  MULTIPATH_POSSIBLE },
 };
 
-START_TEST(a_second_path_has_the_same_wwid)
+TEST_CASE("sysfs", .setup = fake_sys_enter);
+
+START_LOOP_TEST(a_second_path_has_the_same_wwid, 0, sizeof(cases) / sizeof(cases[0]))
 {
 	char map[PATH_MAX];
 
@@ -30,15 +32,3 @@ START_TEST(a_second_path_has_the_same_wwid)
 	ck_assert_int_eq(disk_stack_multipath("/dev/first", map), cases[_i].wanted);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd disk stack");
-	TCase *tcase = tcase_create("sysfs");
-
-	tcase_add_checked_fixture(tcase, fake_sys_enter, NULL);
-	tcase_add_loop_test(tcase, a_second_path_has_the_same_wwid, 0,
-			    sizeof(cases) / sizeof(cases[0]));
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -162,6 +162,8 @@ static void relocate_from(const char *disk)
 
 /* ---- V192 ---- */
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(each_new_mirror_gets_a_host_and_a_log)
 {
 	sample_do(s, "vxassist -g data make v 100m a1");
@@ -417,31 +419,3 @@ START_TEST(a_disk_that_replaces_one_of_that_host_is_present)
 	ck_assert(!disk_is_away(s->config, config_dm(s->config, "b1")));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("domains");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, each_new_mirror_gets_a_host_and_a_log);
-	tcase_add_test(all, a_plex_lies_on_one_host_if_any_holds_it);
-	tcase_add_test(all, a_mirror_grows_on_its_host_then_on_a_free_one_then_anywhere);
-	tcase_add_test(all, a_subdisk_moves_in_the_same_order);
-	tcase_add_test(all, a_relayout_stays_on_the_host_of_each_mirror);
-	tcase_add_test(all, a_relayout_that_joins_the_hosts_warns_at_its_start);
-	tcase_add_test(all, hot_relocation_stays_on_the_host_and_never_joins_another_mirror);
-	tcase_add_test(all, snapshot_mirrors_keep_apart_from_each_other);
-	tcase_add_test(all, a_cache_has_the_domains_of_its_origin);
-	tcase_add_test(all, the_shared_disks_are_one_more_domain_that_no_host_takes);
-	tcase_add_test(all, mirrors_on_one_host_are_not_full_until_the_remedy);
-	tcase_add_test(all, the_remedy_also_replaces_a_mirror_that_spans_the_hosts);
-	tcase_add_test(all, a_layered_volume_is_as_bad_as_its_worst_column);
-	tcase_add_test(all, a_tag_that_is_broken_by_force_counts_too);
-	tcase_add_test(all, the_present_hosts_come_first);
-	tcase_add_test(all, a_host_that_is_away_gets_detached_plexes);
-	tcase_add_test(all, no_volume_depends_on_a_host_that_is_away);
-	tcase_add_test(all, a_disk_that_replaces_one_of_that_host_is_present);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -126,15 +126,3 @@ START_TEST(who_never_had_a_group_is_new_to_it)
 	ck_assert(takeover_is_new_to(&item, 3));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("exchange");
-	TCase *tcase = tcase_create("all");
-
-	tcase_add_test(tcase, a_view_near_the_limits_fits);
-	tcase_add_test(tcase, what_is_seen_is_found_again);
-	tcase_add_test(tcase, who_never_had_a_group_is_new_to_it);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -78,6 +78,8 @@ static size_t forget(const char *what, const char *flag)
 	return count;
 }
 
+TEST_CASE("all", .setup = forget_setup, .teardown = forget_teardown);
+
 START_TEST(what_is_gone_is_forgotten)
 {
 	struct memory_group known;
@@ -109,16 +111,3 @@ START_TEST(what_is_in_use_stays)
 	TAILQ_REMOVE(&configd.groups, &data, next);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_forget");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, forget_setup, forget_teardown);
-	tcase_add_test(all, what_is_gone_is_forgotten);
-	tcase_add_test(all, what_is_seen_stays);
-	tcase_add_test(all, what_is_in_use_stays);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

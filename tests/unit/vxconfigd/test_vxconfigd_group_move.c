@@ -161,6 +161,8 @@ static void run(struct sample *source, struct sample *target, const char *line)
 	}
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(only_whole_disks_and_volumes_move)
 {
 	ck_assert_uint_eq(begin(data, other, "vxdg split data other d1"), MSG_GROUP_MOVE_ENTANGLED);
@@ -290,7 +292,7 @@ static const struct {
 	{ "vxassist -g data remove log v nlog=0", "vxassist -g data addlog v d1", false },
 };
 
-START_TEST(a_snapshot_finds_its_origin_again)
+START_LOOP_TEST(a_snapshot_finds_its_origin_again, 0, VX_COUNT_OF(meanwhile))
 {
 	const uint64_t since = sample_vol(data, "s")->origin_since;
 
@@ -443,27 +445,3 @@ START_TEST(a_pending_move_keeps_conflicting_changes_out)
 	ck_assert(group_move_holds_disk(data->config, data->disk[2].diskid));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_transit");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, only_whole_disks_and_volumes_move);
-	tcase_add_test(all, what_cannot_end_is_refused_before_it_begins);
-	tcase_add_test(all, only_generated_names_are_replaced);
-	tcase_add_test(all, a_stopped_volume_stays_stopped);
-	tcase_add_test(all, logs_and_trusted_maps_survive_two_moves);
-	tcase_add_test(all, distrusted_maps_end);
-	tcase_add_test(all, links_stay_where_they_are_and_as_they_are);
-	tcase_add_loop_test(all, a_snapshot_finds_its_origin_again, 0, VX_COUNT_OF(meanwhile));
-	tcase_add_test(all, a_dissociated_snapshot_is_not_tied_again);
-	tcase_add_test(all, only_the_labels_allow_an_undo);
-	tcase_add_test(all, the_target_writes_no_first_label_alone);
-	tcase_add_test(all, a_split_does_not_make_a_used_group_again);
-	tcase_add_test(all, a_disk_that_is_given_up_is_removed);
-	tcase_add_test(all, a_pending_move_keeps_conflicting_changes_out);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

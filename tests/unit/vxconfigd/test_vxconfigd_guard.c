@@ -89,6 +89,8 @@ static bool volume_uses_disk(const char *name, const char *disk)
 	return false;
 }
 
+TEST_CASE("guard", .setup = setup, .teardown = teardown);
+
 /* V92 */
 START_TEST(a_plex_is_a_mixture_until_its_copy_has_ended)
 {
@@ -212,7 +214,7 @@ START_TEST(a_restore_keeps_every_mirror_of_the_snapshot)
 END_TEST
 
 /* V94: the snapshot's disk has the most room, which would otherwise decide. */
-START_TEST(new_space_avoids_the_disks_of_a_snapshot)
+START_LOOP_TEST(new_space_avoids_the_disks_of_a_snapshot, 0, 2)
 {
 	static const char *const command[] = { "vxassist -g data mirror v",
 					       "vxassist -g data move v !d1" };
@@ -266,26 +268,3 @@ START_TEST(the_master_removes_a_restored_snapshot_if_asked)
 	ck_assert(!volume_uses_disk("v", "d2"));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd guard");
-	TCase *tcase = tcase_create("guard");
-
-	tcase_add_checked_fixture(tcase, setup, teardown);
-	tcase_add_test(tcase, a_plex_is_a_mixture_until_its_copy_has_ended);
-	tcase_add_test(tcase, a_snapshot_mirror_does_not_count_as_a_mirror);
-	tcase_add_test(tcase, a_mixture_is_declared_good_only_by_force);
-	tcase_add_test(tcase, a_snapshot_stays_while_its_origin_cannot_be_read);
-	tcase_add_test(tcase, a_plex_is_not_overwritten_from_a_missing_disk);
-	tcase_add_test(tcase, the_last_accessible_plex_stays);
-	tcase_add_test(tcase, a_disk_stays_until_a_plex_is_chosen);
-	tcase_add_test(tcase, a_restore_keeps_the_end_of_the_snapshot);
-	tcase_add_test(tcase, an_automatic_change_lowers_redundancy_only_as_its_purpose);
-	tcase_add_test(tcase, a_restore_keeps_every_mirror_of_the_snapshot);
-	tcase_add_loop_test(tcase, new_space_avoids_the_disks_of_a_snapshot, 0, 2);
-	tcase_add_test(tcase, the_master_takes_a_restored_snapshot_again);
-	tcase_add_test(tcase, the_master_removes_a_restored_snapshot_if_asked);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -207,22 +207,3 @@ START_TEST(a_disk_that_was_set_back_never_catches_up)
 	ck_assert(!heartbeat_reaches((struct heartbeat){ 5, 99 }, known));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("heal_policy");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, a_flapping_disk_waits_longer_each_time);
-	tcase_add_test(all, a_break_restarts_the_wait);
-	tcase_add_test(all, only_a_disk_that_stays_dead_for_all_is_relocated);
-	tcase_add_test(all, the_proof_is_younger_than_every_forgotten_write);
-	tcase_add_test(all, heartbeats_after_a_break_prove_nothing_about_it);
-	tcase_add_test(all, a_disk_that_was_set_back_proves_nothing_for_older_plexes);
-	tcase_add_test(all, the_evidence_is_the_worst_of_all_nodes);
-	tcase_add_test(all, a_heartbeat_needs_two_consecutive_blocks_of_its_disk);
-	tcase_add_test(all, a_heartbeat_lists_those_of_other_disks);
-	tcase_add_test(all, a_disk_that_was_set_back_never_catches_up);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

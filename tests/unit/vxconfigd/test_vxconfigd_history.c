@@ -63,6 +63,8 @@ static const Vx__History *force(unsigned int mask, bool is_chosen)
 	return s->config->dg->history;
 }
 
+TEST_CASE("history", .setup = setup, .teardown = teardown);
+
 /* D38 */
 START_TEST(only_a_minority_forks)
 {
@@ -92,7 +94,7 @@ START_TEST(disks_that_were_only_away_are_behind)
 END_TEST
 
 /* D39, D40: the other side has one more change, or a far higher epoch. */
-START_TEST(disks_that_went_on_have_diverged)
+START_LOOP_TEST(disks_that_went_on_have_diverged, 0, 2)
 {
 	const Vx__History *history = force(0x1, false);
 	const Vx__CopySummary *chosen = NULL;
@@ -156,20 +158,3 @@ START_TEST(a_remembered_fork_counts_until_a_side_is_chosen)
 	ck_assert(!history_lacks_fork(history, disk[1].diskid, FORK_ID + 2));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd history");
-	TCase *tcase = tcase_create("history");
-
-	tcase_add_checked_fixture(tcase, setup, teardown);
-	tcase_add_test(tcase, only_a_minority_forks);
-	tcase_add_test(tcase, disks_that_were_only_away_are_behind);
-	tcase_add_loop_test(tcase, disks_that_went_on_have_diverged, 0, 2);
-	tcase_add_test(tcase, a_disk_without_a_copy_needs_witnesses);
-	tcase_add_test(tcase, an_unread_copy_proves_nothing);
-	tcase_add_test(tcase, a_choice_lasts);
-	tcase_add_test(tcase, a_remembered_fork_counts_until_a_side_is_chosen);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -93,7 +93,7 @@ static void judge(const struct identity_policy *policy, const struct identity_kn
 	out_verdicts[count] = '\0';
 }
 
-START_TEST(copies_are_told_from_disks)
+START_LOOP_TEST(copies_are_told_from_disks, 0, VX_COUNT_OF(cases))
 {
 	const struct identity_policy policy = { "here", true };
 	char verdicts[DEVICES + 1];
@@ -169,7 +169,7 @@ static const struct {
 	  "OU" },
 };
 
-START_TEST(nodes_learn_from_each_other)
+START_LOOP_TEST(nodes_learn_from_each_other, 0, VX_COUNT_OF(reports))
 {
 	const struct identity_policy policy = { "here", true };
 	struct identity_known known = reports[_i].known;
@@ -197,7 +197,7 @@ static const struct {
 	{ { { "data", false, 0, 0 }, { "data", false, 0, 0 } }, "CC" },
 };
 
-START_TEST(one_group_gets_a_name)
+START_LOOP_TEST(one_group_gets_a_name, 0, VX_COUNT_OF(names))
 {
 	for (size_t i = 0; i < 2; i++) {
 		ck_assert_int_eq("GTSC"[takeover_name_verdict(names[_i].claims, 2, i)],
@@ -205,17 +205,3 @@ START_TEST(one_group_gets_a_name)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("identity");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, copies_are_told_from_disks, 0, VX_COUNT_OF(cases));
-	tcase_add_test(all, wwids_may_differ_by_node);
-	tcase_add_test(all, a_free_disk_may_move);
-	tcase_add_loop_test(all, nodes_learn_from_each_other, 0, VX_COUNT_OF(reports));
-	tcase_add_loop_test(all, one_group_gets_a_name, 0, VX_COUNT_OF(names));
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

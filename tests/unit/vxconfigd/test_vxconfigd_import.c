@@ -57,6 +57,8 @@ static void teardown(void)
 	loop_destroy(configd.loop);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 /* The take-over is forced for the request that waits for it; not for one that another master will get. */
 START_TEST(force_lasts_as_long_as_its_request)
 {
@@ -98,15 +100,3 @@ START_TEST(dry_run_takes_nothing_over)
 		      reply.message[0]->text);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_import");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, force_lasts_as_long_as_its_request);
-	tcase_add_test(all, dry_run_takes_nothing_over);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

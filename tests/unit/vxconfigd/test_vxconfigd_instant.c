@@ -98,7 +98,9 @@ static const struct {
 	{ "vxvol -g data -f stop cv", MSG_INSTANT_NEEDED, "or stop its origin too" },
 };
 
-START_TEST(what_cannot_be_done_is_refused)
+TEST_CASE("instant", .setup = setup, .teardown = teardown);
+
+START_LOOP_TEST(what_cannot_be_done_is_refused, 0, VX_COUNT_OF(REFUSALS))
 {
 	sample_refuse(s, REFUSALS[_i].line, REFUSALS[_i].message, REFUSALS[_i].text);
 }
@@ -194,20 +196,3 @@ START_TEST(a_full_cache_grows_and_then_loses_its_oldest_snapshot)
 	ck_assert(is_valid("so"));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd instant");
-	TCase *tcase = tcase_create("instant");
-
-	tcase_add_checked_fixture(tcase, setup, teardown);
-	tcase_add_loop_test(tcase, what_cannot_be_done_is_refused, 0, VX_COUNT_OF(REFUSALS));
-	tcase_add_test(tcase, a_new_cache_is_stopped_and_needs_room_for_one_slot);
-	tcase_add_test(tcase, one_transaction_takes_all_snapshots);
-	tcase_add_test(tcase, attributes_apply_to_the_tuples);
-	tcase_add_test(tcase, only_an_implicit_store_goes_with_its_last_link);
-	tcase_add_test(tcase, a_restore_keeps_its_snapshot);
-	tcase_add_test(tcase, a_full_cache_grows_and_then_loses_its_oldest_snapshot);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

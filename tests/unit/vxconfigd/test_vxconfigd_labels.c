@@ -84,6 +84,8 @@ static void take(struct disk_set *of, const char *device, const char *dgid, cons
 	ck_assert_msg(answer.error == 0, "%s", answer.reason);
 }
 
+TEST_CASE("files", .setup = files_setup, .teardown = files_teardown);
+
 START_TEST(a_scan_keeps_what_was_written_meanwhile)
 {
 	scan();
@@ -204,7 +206,7 @@ START_TEST(a_label_of_another_owner_stays)
 END_TEST
 
 /* Disks were swapped since the scan: the label that is there now is neither taken, nor released, nor cleared. */
-START_TEST(a_label_of_another_disk_is_not_written)
+START_LOOP_TEST(a_label_of_another_disk_is_not_written, DISK_TAKE, DISK_CLEAR + 1)
 {
 	struct disk_relabel wanted;
 	char other[DISK_ID_SIZE], first[512], second[512];
@@ -331,7 +333,7 @@ static void setup_asked(void)
  * The group was destroyed, and the label cleared, by the master: its answer may come before the change
  * is in force on this node. Setup waits for that; if the change fails, the disk is in use.
  */
-START_TEST(setup_waits_for_a_change_under_way)
+START_LOOP_TEST(setup_waits_for_a_change_under_way, 0, 2)
 {
 	static const struct clust_ops ops;
 	Vx__Dm dm = VX__DM__INIT, *dms[] = { &dm };
@@ -371,21 +373,3 @@ START_TEST(setup_waits_for_a_change_under_way)
 	clust_destroy(configd.clust);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("labels");
-	TCase *files = tcase_create("files");
-
-	tcase_add_checked_fixture(files, files_setup, files_teardown);
-	tcase_add_test(files, a_scan_keeps_what_was_written_meanwhile);
-	tcase_add_test(files, a_scan_keeps_what_was_read_meanwhile);
-	tcase_add_test(files, a_label_is_cleared_as_it_is_now);
-	tcase_add_test(files, a_label_of_another_owner_stays);
-	tcase_add_loop_test(files, a_label_of_another_disk_is_not_written, DISK_TAKE, DISK_CLEAR + 1);
-	tcase_add_test(files, a_label_that_cannot_be_cleared_is_told);
-	tcase_add_test(files, a_label_counts_if_it_was_read_for_the_vote);
-	tcase_add_loop_test(files, setup_waits_for_a_change_under_way, 0, 2);
-	suite_add_tcase(suite, files);
-	return suite_run(suite);
-}

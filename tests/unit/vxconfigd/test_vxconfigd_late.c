@@ -84,6 +84,8 @@ static void expect_message(const char *text)
 	ck_assert_msg(strstr(reply.message[0]->text, text) != NULL, "%s", reply.message[0]->text);
 }
 
+TEST_CASE("all", .setup = late_setup, .teardown = late_teardown);
+
 START_TEST(import_asks_for_a_view_once)
 {
 	import();
@@ -257,20 +259,3 @@ START_TEST(who_is_proven)
 	ck_assert_ptr_null(cview_unproven(&view, &copies));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_late");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, late_setup, late_teardown);
-	tcase_add_test(all, import_asks_for_a_view_once);
-	tcase_add_test(all, import_that_is_tried_asks_for_nothing);
-	tcase_add_test(all, import_of_what_is_not_ours);
-	tcase_add_test(all, import_that_waited_is_not_forced);
-	tcase_add_test(all, take_over_waits_for_the_proof);
-	tcase_add_test(all, take_over_of_what_the_survey_saw);
-	tcase_add_test(all, who_is_proven);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -17,6 +17,8 @@ static void teardown(void)
 	sample_free(s);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 /* Columns and plexes are on disks of their own; a column is whole stripe units. */
 START_TEST(stripes_are_made)
 {
@@ -130,17 +132,3 @@ START_TEST(a_layered_volume_stays_whole)
 	ck_assert_int_ne(config_check(s->config, reason), 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_layout");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, stripes_are_made);
-	tcase_add_test(all, stripes_are_refused);
-	tcase_add_test(all, subvolumes_follow_their_volume);
-	tcase_add_test(all, a_layered_volume_stays_whole);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -59,6 +59,8 @@ static int judge(void)
 	return look_judge(look, config, sees, NULL, reason);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(all_is_seen)
 {
 	ck_assert_int_eq(judge(), 0);
@@ -134,21 +136,3 @@ START_TEST(bound)
 	ck_assert_uint_eq(look->n_missing, VX_LOOK_MISSING_MAX);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_look");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, all_is_seen);
-	tcase_add_test(all, disk_is_not_seen);
-	tcase_add_test(all, disk_is_gone_for_all);
-	tcase_add_test(all, disk_of_the_past);
-	tcase_add_test(all, disk_of_another_cluster);
-	tcase_add_test(all, group_is_not_seen);
-	tcase_add_test(all, copies_that_cannot_be_read);
-	tcase_add_test(all, bound);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -55,6 +55,8 @@ static Vx__KState kstate(const char *plex)
 	return config_plex(s->config, plex)->kstate;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(all_there)
 {
 	ck_assert(!leave_out("", false));
@@ -62,7 +64,7 @@ START_TEST(all_there)
 }
 END_TEST
 
-START_TEST(mirror_stands_in)
+START_LOOP_TEST(mirror_stands_in, 0, 2)
 {
 	ck_assert(leave_out(" id-0001 ", _i == 1));
 	ck_assert_int_eq(kstate("v1-02"), VX__KSTATE__KS_DETACHED);
@@ -74,7 +76,7 @@ START_TEST(mirror_stands_in)
 }
 END_TEST
 
-START_TEST(log_goes_alone)
+START_LOOP_TEST(log_goes_alone, 0, 2)
 {
 	ck_assert(leave_out(" id-0002 ", _i == 1));
 	ck_assert_int_eq(kstate("v1-03"), VX__KSTATE__KS_DETACHED);
@@ -139,7 +141,7 @@ static const char *const before_it_goes[] = { "vxvol -g data set comment=idle v1
 					      "vxplex -g data det v1-02" };
 
 /* V58 */
-START_TEST(what_is_on_a_lost_disk_has_failed)
+START_LOOP_TEST(what_is_on_a_lost_disk_has_failed, 0, VX_COUNT_OF(before_it_goes))
 {
 	sample_do(s, before_it_goes[_i]);
 	ck_assert(!plan_without(""));
@@ -201,24 +203,3 @@ START_TEST(start_needs_its_disks)
 	ck_assert_uint_eq(s->plan->need_disk_count, 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("losses");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, all_there);
-	tcase_add_loop_test(all, mirror_stands_in, 0, 2);
-	tcase_add_loop_test(all, log_goes_alone, 0, 2);
-	tcase_add_test(all, last_one_waits);
-	tcase_add_test(all, last_one_in_use_stays);
-	tcase_add_test(all, stale_stands_in_for_nobody);
-	tcase_add_loop_test(all, what_is_on_a_lost_disk_has_failed, 0, VX_COUNT_OF(before_it_goes));
-	tcase_add_test(all, who_loses_all_keeps_all);
-	tcase_add_test(all, copies_of_the_seen_decide);
-	tcase_add_test(all, copies_follow_the_disks);
-	tcase_add_test(all, start_needs_its_disks);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -70,6 +70,8 @@ static void snapshot(const char *name)
 	sample_do(s, line);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 /* V116 */
 START_TEST(only_new_space_is_blank)
 {
@@ -126,7 +128,7 @@ static const char *const endings[][2] = {
 	{ "vxassist -g data -o resyncfromreplica -o nofmr snapback one", NULL },
 };
 
-START_TEST(maps_end_with_their_generations)
+START_LOOP_TEST(maps_end_with_their_generations, 0, VX_COUNT_OF(endings))
 {
 	sample_do(s, "vxassist -g data make v 10m layout=mirror nlog=1 init=active");
 	snapshot("one");
@@ -148,7 +150,7 @@ static void view_begin(uint64_t epoch, bool is_forced)
 	since_carry(s->config, epoch, is_forced);
 }
 
-START_TEST(the_epoch_vouches_for_them)
+START_LOOP_TEST(the_epoch_vouches_for_them, 0, 2)
 {
 	sample_do(s, "vxassist -g data make v 10m layout=mirror nlog=1 init=active");
 	sample_do(s, "vxplex -g data det v-02");
@@ -244,21 +246,3 @@ START_TEST(local_disks_get_smaller_grains_where_there_is_room)
 	ck_assert_uint_eq(sample_vol(s, "tight")->grain_len, 512);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd maps");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, only_new_space_is_blank);
-	tcase_add_test(all, each_plex_and_snapshot_has_its_own_generation);
-	tcase_add_loop_test(all, maps_end_with_their_generations, 0, VX_COUNT_OF(endings));
-	tcase_add_loop_test(all, the_epoch_vouches_for_them, 0, 2);
-	tcase_add_test(all, old_logs_are_converted_with_their_generation);
-	tcase_add_test(all, a_command_that_fitted_still_fits);
-	tcase_add_test(all, the_maps_grow_with_the_volume);
-	tcase_add_test(all, local_disks_get_smaller_grains_where_there_is_room);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

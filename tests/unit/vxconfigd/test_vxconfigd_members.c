@@ -501,6 +501,8 @@ static void one_run(uint32_t seed, unsigned int *completed, unsigned int *failed
 	free(sim);
 }
 
+TEST_CASE("members", .timeout_s = 300);
+
 START_TEST(members_die_at_any_point)
 {
 	const char *seeds = getenv("SEEDS"), *first = getenv("FIRST");
@@ -519,14 +521,3 @@ START_TEST(members_die_at_any_point)
 	ck_assert_uint_gt(failed, count / 4);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("members");
-	TCase *tcase = tcase_create("members");
-
-	tcase_set_timeout(tcase, 300);
-	tcase_add_test(tcase, members_die_at_any_point);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

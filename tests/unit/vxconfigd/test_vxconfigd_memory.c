@@ -120,6 +120,8 @@ static bool explains(const struct memory *memory, int error, const char *words)
 	return strstr(reason, folder) != NULL && strstr(reason, words) != NULL;
 }
 
+TEST_CASE("files", .setup = setup, .teardown = teardown);
+
 START_TEST(refusals_are_told)
 {
 	struct memory *memory = memory_at(0);
@@ -237,7 +239,7 @@ START_TEST(full_memory)
 END_TEST
 
 /* T12: so too where a new view says that it was committed. */
-START_TEST(a_destroyed_group_is_forgotten)
+START_LOOP_TEST(a_destroyed_group_is_forgotten, 0, 2)
 {
 	struct configd configd = { .loop = loop, .memory = memory_at(0) };
 	struct group data = { .configd = &configd, .dgid = "g1", .taking_over = true };
@@ -287,18 +289,3 @@ START_TEST(the_last_group_of_a_name_is_known)
 	memory_free(memory);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("memory");
-	TCase *files = tcase_create("files");
-
-	tcase_add_checked_fixture(files, setup, teardown);
-	tcase_add_test(files, node_memory);
-	tcase_add_test(files, refusals_are_told);
-	tcase_add_test(files, full_memory);
-	tcase_add_test(files, the_last_group_of_a_name_is_known);
-	tcase_add_loop_test(files, a_destroyed_group_is_forgotten, 0, 2);
-	suite_add_tcase(suite, files);
-	return suite_run(suite);
-}

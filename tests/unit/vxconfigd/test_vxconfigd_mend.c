@@ -18,6 +18,8 @@ static void teardown(void)
 	sample_free(s);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(an_offline_plex_is_not_attached)
 {
 	sample_do(s, "vxmend -g data off v-02");
@@ -112,20 +114,3 @@ START_TEST(a_deport_waits_for_the_logs_of_each_volume)
 	quiesce_needs_free(&suspend);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_mend");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, an_offline_plex_is_not_attached);
-	tcase_add_test(all, the_last_plex_becomes_stale_only_by_force);
-	tcase_add_test(all, references_follow_a_new_name);
-	tcase_add_test(all, a_volume_stays_closed_while_it_is_renamed);
-	tcase_add_test(all, vxvol_sets_the_length_and_restarts_a_resync);
-	tcase_add_test(all, an_aborted_copy_loses_its_attach_number);
-	tcase_add_test(all, a_deport_waits_for_the_logs_of_each_volume);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

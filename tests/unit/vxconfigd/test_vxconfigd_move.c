@@ -85,6 +85,8 @@ static size_t subdisks_on(const char *name)
 
 /* ---- moves ---- */
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(the_old_subdisk_serves_until_the_copy_is_complete)
 {
 	uint64_t rid = sample_plex(s, "v-01")->rid;
@@ -187,7 +189,7 @@ static const char *const interruptions[] = {
 	"vxplex -g data det v-01",	 "vxplex -g data dis v-01",
 };
 
-START_TEST(an_interrupted_move_leaves_the_data_where_it_was)
+START_LOOP_TEST(an_interrupted_move_leaves_the_data_where_it_was, 0, VX_COUNT_OF(interruptions))
 {
 	sample_do(s, "vxevac evac -g data d1 d3");
 	sample_do(s, interruptions[_i]);
@@ -317,29 +319,3 @@ START_TEST(subdisks_go_back_to_their_first_offsets)
 	ck_assert_str_eq(config_sd(s->config, "d1-01")->orig_disk, "");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_move");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, the_old_subdisk_serves_until_the_copy_is_complete);
-	tcase_add_test(all, a_column_moves_alone_and_is_split_if_need_be);
-	tcase_add_test(all, a_log_moves_in_two_steps_and_keeps_fastresync);
-	tcase_add_test(all, targets_obey_mirrors_tags_and_flags);
-	tcase_add_test(all, only_the_named_volumes_move);
-	tcase_add_test(all, what_cannot_be_copied_is_refused);
-	tcase_add_loop_test(all, an_interrupted_move_leaves_the_data_where_it_was, 0,
-			    VX_COUNT_OF(interruptions));
-	tcase_add_test(all, a_failed_target_drops_the_move);
-	tcase_add_test(all, a_temporary_plex_is_no_mirror);
-	tcase_add_test(all, a_failed_plex_is_rebuilt_without_a_temporary_one);
-	tcase_add_test(all, many_subdisks_take_several_transactions);
-	tcase_add_test(all, relocation_takes_a_spare_before_free_space);
-	tcase_add_test(all, relocation_avoids_mirrors_and_excluded_disks);
-	tcase_add_test(all, relocation_never_gives_up_the_only_copy);
-	tcase_add_test(all, subdisks_go_back_to_their_first_offsets);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

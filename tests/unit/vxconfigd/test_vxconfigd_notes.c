@@ -93,13 +93,3 @@ START_TEST(notes_outlive_two_of_them)
 	unwire(&second);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("notes");
-	TCase *tcase = tcase_create("all");
-
-	tcase_add_test(tcase, notes_outlive_two_of_them);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

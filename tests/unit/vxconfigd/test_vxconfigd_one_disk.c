@@ -31,6 +31,8 @@ static const struct group *with(const char *diskid, enum group_claim claim)
 	return group_with_disk(&configd, diskid, claim, NULL);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(a_group_has_its_disks)
 {
 	ck_assert_ptr_eq(with("id-0001", GROUP_HAS), &data);
@@ -61,15 +63,3 @@ START_TEST(a_proposal_takes_its_disks)
 	ck_assert_ptr_null(group_with_disk(&configd, "id-0003", GROUP_TAKES, &made));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_one_disk");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, a_group_has_its_disks);
-	tcase_add_test(all, a_proposal_takes_its_disks);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -48,7 +48,7 @@ static Vx__Reply *change(struct sample *s, const char *line)
 	return reply;
 }
 
-START_TEST(the_reply_names_what_belongs_to_the_verb)
+START_LOOP_TEST(the_reply_names_what_belongs_to_the_verb, 0, VX_COUNT_OF(cases))
 {
 	struct sample *s = sample_with_volumes();
 	bool was_running[2] = { false };
@@ -91,14 +91,3 @@ START_TEST(an_operation_is_followed_by_its_id)
 	sample_free(s);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_operation");
-	TCase *all = tcase_create("all");
-
-	tcase_add_loop_test(all, the_reply_names_what_belongs_to_the_verb, 0, VX_COUNT_OF(cases));
-	tcase_add_test(all, an_operation_is_followed_by_its_id);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

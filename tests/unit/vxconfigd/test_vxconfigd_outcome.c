@@ -62,6 +62,8 @@ static void note_others(size_t count)
 	}
 }
 
+TEST_CASE("outcome", .setup = setup, .teardown = teardown);
+
 START_TEST(a_change_that_ended_its_group_is_known)
 {
 	note(txid, ENDING_COMMITTED); /* and there is no group */
@@ -126,7 +128,7 @@ START_TEST(nobody_can_say_what_is_decided_and_not_stored)
 }
 END_TEST
 
-START_TEST(what_was_left_open_is_known_when_its_group_is_back) /* T11; _i: it was stored */
+START_LOOP_TEST(what_was_left_open_is_known_when_its_group_is_back, 0, 2) /* T11; _i: it was stored */
 {
 	struct group group = { .configd = configd, .pending.propose = propose_new(txid) };
 
@@ -198,22 +200,3 @@ START_TEST(the_list_of_a_group_comes_first)
 	free(group);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("outcome");
-	TCase *tcase = tcase_create("outcome");
-
-	tcase_add_checked_fixture(tcase, setup, teardown);
-	tcase_add_test(tcase, a_change_that_ended_its_group_is_known);
-	tcase_add_test(tcase, those_that_shared_it_ended_with_it);
-	tcase_add_test(tcase, what_was_forgotten_is_unknown);
-	tcase_add_test(tcase, who_took_part_all_the_time_knows_that_it_was_not_done);
-	tcase_add_test(tcase, nobody_can_say_what_is_decided_and_not_stored);
-	tcase_add_loop_test(tcase, what_was_left_open_is_known_when_its_group_is_back, 0, 2);
-	tcase_add_test(tcase, what_is_pending_here_was_not_aborted);
-	tcase_add_test(tcase, the_masters_word_proves_it_for_a_younger_one);
-	tcase_add_test(tcase, the_list_of_a_group_comes_first);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

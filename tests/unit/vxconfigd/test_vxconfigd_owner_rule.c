@@ -51,6 +51,8 @@ static enum owner_verdict verdict(enum owner_watch watch)
 	return decision.verdict;
 }
 
+TEST_CASE("all", .setup = setup);
+
 START_TEST(a_clean_deport_needs_no_watch)
 {
 	label_lock(0, "", 0);
@@ -139,19 +141,3 @@ START_TEST(only_the_label_of_a_member_has_the_signature)
 	ck_assert(read.has_guard);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("owner_rule");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, NULL);
-	tcase_add_test(all, a_clean_deport_needs_no_watch);
-	tcase_add_test(all, only_an_owner_with_leases_can_be_stopped);
-	tcase_add_test(all, a_stale_label_gives_no_claim);
-	tcase_add_test(all, a_renamed_host_resumes_and_its_clone_does_not);
-	tcase_add_test(all, life_and_not_a_clock_decides_after_a_fencing);
-	tcase_add_test(all, only_the_label_of_a_member_has_the_signature);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -48,6 +48,8 @@ static int synced(const uint64_t *attach, size_t count)
 	return error;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(it_lasts_until_the_end)
 {
 	sample_do(s, "vxtask -g data pause v");
@@ -197,19 +199,3 @@ START_TEST(a_tag_lasts_as_long_as_its_task)
 	ck_assert_str_eq(vol->sync_tag, "");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_pace");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, it_lasts_until_the_end);
-	tcase_add_test(all, a_recovery_is_given_up);
-	tcase_add_test(all, attaches_are_given_up);
-	tcase_add_test(all, plexes_are_compared);
-	tcase_add_test(all, a_tag_lasts_as_long_as_its_task);
-	tcase_add_test(all, words_that_are_refused);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

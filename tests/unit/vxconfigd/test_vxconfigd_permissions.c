@@ -29,6 +29,8 @@ static void expect(const char *volume, const char *user, const char *group, uint
 	ck_assert_uint_eq(sample_vol(s, volume)->mode, mode);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(make_stores_them)
 {
 	expect("vol", "", "", 0);
@@ -71,7 +73,7 @@ static const char *const invalid[] = {
 	"user=",  "user=a:b", "user=-x",   "group=a/b", "user=4294967295",
 };
 
-START_TEST(invalid_values_are_refused)
+START_LOOP_TEST(invalid_values_are_refused, 0, VX_COUNT_OF(invalid))
 {
 	char line[100];
 
@@ -86,18 +88,3 @@ START_TEST(block_is_stored_beside_exclusive)
 	ck_assert(sample_vol(s, "vol")->exclusive && sample_vol(s, "vol")->block);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("permissions");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, make_stores_them);
-	tcase_add_test(all, set_changes_only_what_is_named);
-	tcase_add_test(all, vxiod_is_sent_the_volume);
-	tcase_add_loop_test(all, invalid_values_are_refused, 0, VX_COUNT_OF(invalid));
-	tcase_add_test(all, block_is_stored_beside_exclusive);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -39,6 +39,8 @@ static const char *disk_of(const char *plex_name)
 	return name;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown, .timeout_s = 60);
+
 START_TEST(init_makes_a_group)
 {
 	const Vx__Dg *dg = s->config->dg;
@@ -547,33 +549,3 @@ START_TEST(who_plans_what)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_plan");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_set_timeout(all, 60);
-	tcase_add_test(all, init_makes_a_group);
-	tcase_add_test(all, a_long_host_name_makes_a_group);
-	tcase_add_test(all, init_names_disks_and_copies);
-	tcase_add_test(all, disks_come_and_go);
-	tcase_add_test(all, the_story_makes_a_mirrored_volume);
-	tcase_add_test(all, attributes_of_make);
-	tcase_add_test(all, long_names_fit);
-	tcase_add_test(all, clean_needs_the_log_that_it_had);
-	tcase_add_test(all, volumes_start_and_stop);
-	tcase_add_test(all, volumes_are_recovered);
-	tcase_add_test(all, what_is_not_recovered_is_told);
-	tcase_add_test(all, groups_leave);
-	tcase_add_test(all, settings_change);
-	tcase_add_test(all, volumes_are_exclusive);
-	tcase_add_test(all, plexes_are_detached_and_taken_out);
-	tcase_add_test(all, failed_plexes_are_detached);
-	tcase_add_test(all, synchronised_volumes_become_active);
-	tcase_add_test(all, broken_volumes_do_not_start);
-	tcase_add_test(all, who_plans_what);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

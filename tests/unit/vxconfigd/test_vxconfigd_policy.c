@@ -114,16 +114,3 @@ START_TEST(its_disks)
 	ck_assert_uint_eq(detach_policy_disks(config, 13, diskid), 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("detach policy");
-	TCase *tcase = tcase_create("policy");
-
-	tcase_add_test(tcase, it_is_remembered_for_a_while);
-	tcase_add_test(tcase, the_oldest_is_forgotten);
-	tcase_add_test(tcase, who_is_asked);
-	tcase_add_test(tcase, its_disks);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

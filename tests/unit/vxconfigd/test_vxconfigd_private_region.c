@@ -156,6 +156,8 @@ static void samples_free(void)
 	}
 }
 
+TEST_CASE("blocks", .setup = samples_create, .teardown = samples_free, .timeout_s = 60);
+
 /* D4 */
 START_TEST(layout_is_as_documented)
 {
@@ -274,7 +276,7 @@ START_TEST(body_of_another_header)
 END_TEST
 
 /* D1 */
-START_TEST(every_damaged_byte_is_seen)
+START_LOOP_TEST(every_damaged_byte_is_seen, 0, SAMPLES)
 {
 	const struct sample *s = &sample[_i];
 
@@ -293,7 +295,7 @@ START_TEST(every_damaged_byte_is_seen)
 END_TEST
 
 /* The bytes are copied to the very end of a page of memory, so that a sanitizer sees one too many. */
-START_TEST(every_shorter_length_is_seen)
+START_LOOP_TEST(every_shorter_length_is_seen, 0, SAMPLES)
 {
 	static const enum block_kind kind[] = { BLOCK_LABEL, BLOCK_CLAIM, BLOCK_CHECKPOINT, BLOCK_RECORD };
 	const struct sample *s = &sample[_i];
@@ -327,7 +329,7 @@ static void reseal(uint8_t *data, size_t length)
 }
 
 /* D2 */
-START_TEST(versions_and_reserved_bytes)
+START_LOOP_TEST(versions_and_reserved_bytes, 0, SAMPLE_BODY)
 {
 	const struct sample *s = &sample[_i];
 	size_t reserved = s->length - 1;
@@ -359,7 +361,7 @@ START_TEST(versions_and_reserved_bytes)
 END_TEST
 
 /* Sealed blocks full of random bytes: nothing but an error or sense may come of them. */
-START_TEST(random_bytes)
+START_LOOP_TEST(random_bytes, 0, SAMPLES)
 {
 	struct sample *s = &sample[_i];
 	unsigned int seed = 1;
@@ -494,7 +496,7 @@ static char *golden_text(const struct sample *s)
 }
 
 /* VXHA_GOLDEN_WRITE=1 writes the files anew: only with a commit that says why the format changed. */
-START_TEST(golden_files)
+START_LOOP_TEST(golden_files, 0, SAMPLES)
 {
 	const char *top = getenv("VXHA_TOP") != NULL ? getenv("VXHA_TOP") : ".";
 	char path[4096];
@@ -545,7 +547,7 @@ static void read_released_format(int minor, int _i)
 }
 
 /* D2: the blocks of the released formats 1.1 to 1.4 are read as they are. */
-START_TEST(released_formats_are_read)
+START_LOOP_TEST(released_formats_are_read, 0, SAMPLE_BODY)
 {
 	read_released_format(1, _i);
 	read_released_format(2, _i);
@@ -553,27 +555,3 @@ START_TEST(released_formats_are_read)
 	read_released_format(4, _i);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("private_region");
-	TCase *blocks = tcase_create("blocks");
-
-	tcase_add_checked_fixture(blocks, samples_create, samples_free);
-	tcase_add_test(blocks, layout_is_as_documented);
-	tcase_add_test(blocks, geometry);
-	tcase_add_test(blocks, round_trips);
-	tcase_add_test(blocks, body_of_another_header);
-	tcase_add_loop_test(blocks, every_damaged_byte_is_seen, 0, SAMPLES);
-	tcase_add_loop_test(blocks, every_shorter_length_is_seen, 0, SAMPLES);
-	tcase_add_loop_test(blocks, versions_and_reserved_bytes, 0, SAMPLE_BODY);
-	tcase_add_loop_test(blocks, random_bytes, 0, SAMPLES);
-	tcase_add_test(blocks, label_torn_update);
-	tcase_add_test(blocks, label_pick);
-	tcase_add_test(blocks, signatures);
-	tcase_add_loop_test(blocks, golden_files, 0, SAMPLES);
-	tcase_add_loop_test(blocks, released_formats_are_read, 0, SAMPLE_BODY);
-	tcase_set_timeout(blocks, 60);
-	suite_add_tcase(suite, blocks);
-	return suite_run(suite);
-}

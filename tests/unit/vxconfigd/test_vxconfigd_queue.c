@@ -59,6 +59,8 @@ static uint32_t node_taken(void)
 	return taken[count] != NULL ? taken[count++]->nodeid : 0;
 }
 
+TEST_CASE("queue", .setup = set_up);
+
 START_TEST(one_node_leaves_places)
 {
 	for (unsigned int i = 0; i < VX_TXN_QUEUE_NODE_MAX; i++) {
@@ -93,15 +95,3 @@ START_TEST(nodes_take_turns)
 	ck_assert_uint_eq(node_taken(), 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_queue");
-	TCase *all = tcase_create("queue");
-
-	tcase_add_checked_fixture(all, set_up, NULL);
-	tcase_add_test(all, one_node_leaves_places);
-	tcase_add_test(all, nodes_take_turns);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

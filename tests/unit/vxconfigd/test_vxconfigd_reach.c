@@ -19,6 +19,8 @@ static void teardown(void)
 	reach_begin_view(&table, &none);
 }
 
+TEST_CASE("reach", .setup = setup, .teardown = teardown);
+
 START_TEST(a_disk_has_failed_only_if_all_members_say_so)
 {
 	reach_observe(reach_row(&table, 1), "d", false, 10);
@@ -67,16 +69,3 @@ START_TEST(a_side_needs_fresh_reports_that_have_stayed_the_same)
 	ck_assert(table.side.count == 0 && !reach_has_cut(&table));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd reach");
-	TCase *tcase = tcase_create("reach");
-
-	tcase_add_checked_fixture(tcase, setup, teardown);
-	tcase_add_test(tcase, a_disk_has_failed_only_if_all_members_say_so);
-	tcase_add_test(tcase, a_late_reply_does_not_replace_a_newer_report);
-	tcase_add_test(tcase, a_side_needs_fresh_reports_that_have_stayed_the_same);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

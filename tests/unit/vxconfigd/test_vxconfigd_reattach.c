@@ -107,6 +107,8 @@ static enum redundancy_state redundancy_of(const char *name)
 	return state;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(only_the_recorded_heartbeat_spares_the_full_copy)
 {
 	static const struct heartbeat found[] = {
@@ -228,21 +230,3 @@ START_TEST(redundancy_follows_the_mirrors_and_logs)
 	ck_assert_int_eq(redundancy_of("wide"), REDUNDANCY_DEGRADED);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("reattach");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, only_the_recorded_heartbeat_spares_the_full_copy);
-	tcase_add_test(all, commands_use_the_proof_unless_told_not_to);
-	tcase_add_test(all, a_proof_of_an_earlier_failure_is_not_recorded);
-	tcase_add_test(all, a_detach_by_command_outlasts_a_failure_of_the_disk);
-	tcase_add_test(all, a_detach_by_release_0_1_0_is_never_undone);
-	tcase_add_test(all, the_mirrors_that_vxmend_passed_over_are_kept);
-	tcase_add_test(all, a_reattach_needs_the_disks_and_a_source);
-	tcase_add_test(all, redundancy_follows_the_mirrors_and_logs);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -84,6 +84,8 @@ static void teardown(void)
 	vx__config__free_unpacked(config, NULL);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(sizes_are_read)
 {
 	static const struct {
@@ -448,7 +450,7 @@ START_TEST(stripes_are_checked)
 END_TEST
 
 /* The rids of a long list grow evenly, ever faster, or in two distant runs. */
-START_TEST(records_are_found_in_long_lists)
+START_LOOP_TEST(records_are_found_in_long_lists, 0, 4)
 {
 	enum { COUNT = 300 };
 	Vx__Dm dm[COUNT], *list[COUNT];
@@ -470,25 +472,3 @@ START_TEST(records_are_found_in_long_lists)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_record");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, sizes_are_read);
-	tcase_add_test(all, what_is_no_size_is_refused);
-	tcase_add_test(all, names_are_checked);
-	tcase_add_test(all, records_are_found);
-	tcase_add_loop_test(all, records_are_found_in_long_lists, 0, 4);
-	tcase_add_test(all, hash_is_of_the_records);
-	tcase_add_test(all, outcomes_are_a_ring);
-	tcase_add_test(all, diff_and_apply_meet);
-	tcase_add_test(all, bad_deltas_leave_no_trace);
-	tcase_add_test(all, damage_is_seen);
-	tcase_add_test(all, minors_are_unique);
-	tcase_add_test(all, stripes_are_checked);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -171,6 +171,8 @@ static const struct {
 	{ "vxplex -g data -o rm dis vol1-01 vol1-01", MSG_TWICE, "vol1-01" },
 };
 
+TEST_CASE("all", .setup = setup, .teardown = teardown, .timeout_s = 60);
+
 START_TEST(mistakes_are_refused)
 {
 	Vx__Config *with_group;
@@ -421,23 +423,3 @@ START_TEST(long_messages_are_cut)
 	free(reply.message);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_refuse");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_set_timeout(all, 60);
-	tcase_add_test(all, mistakes_are_refused);
-	tcase_add_test(all, mistakes_of_init);
-	tcase_add_test(all, limits_hold);
-	tcase_add_test(all, volumes_are_limited);
-	tcase_add_test(all, max_size_can_be_made);
-	tcase_add_test(all, max_size_refuses);
-	tcase_add_test(all, any_words_are_refused_or_planned);
-	tcase_add_test(all, message_numbers_are_unique);
-	tcase_add_test(all, long_messages_are_cut);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -19,7 +19,9 @@ static const struct {
 	{ { "id", "wwid:1", "wwid:1", "id", "other" }, RESTORE_OTHER },
 };
 
-START_TEST(evidence_is_judged)
+TEST_CASE("pure");
+
+START_LOOP_TEST(evidence_is_judged, 0, (int)VX_COUNT_OF(cases))
 {
 	ck_assert_int_eq(restore_judge(&cases[_i].evidence), cases[_i].proof);
 }
@@ -82,6 +84,8 @@ static struct disk_label lose_label(void)
 	return label;
 }
 
+TEST_CASE("files", .setup = files_setup, .teardown = files_teardown, .timeout_s = 60);
+
 START_TEST(a_label_is_restored)
 {
 	struct disk_label label = lose_label();
@@ -113,21 +117,3 @@ START_TEST(a_foreign_signature_needs_force)
 	ck_assert_int_eq(restore("c1", &label, true, false), 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("relabel");
-	TCase *pure = tcase_create("pure");
-	TCase *files = tcase_create("files");
-
-	tcase_add_loop_test(pure, evidence_is_judged, 0, (int)VX_COUNT_OF(cases));
-	tcase_add_test(pure, repairs_of_a_failing_copy_back_off);
-	tcase_add_checked_fixture(files, files_setup, files_teardown);
-	tcase_set_timeout(files, 60);
-	tcase_add_test(files, a_label_is_restored);
-	tcase_add_test(files, force_spares_a_labelled_or_small_device);
-	tcase_add_test(files, a_foreign_signature_needs_force);
-	suite_add_tcase(suite, pure);
-	suite_add_tcase(suite, files);
-	return suite_run(suite);
-}

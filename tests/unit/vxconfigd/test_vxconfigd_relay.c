@@ -58,6 +58,8 @@ static void submit(size_t bytes, uint8_t *out_txid)
 	relay_submit(&configd, ask);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 /* Whether it is done is decided where the cluster is left, or by the next view: not here, and not as
  * "too large". */
 START_TEST(without_vxclustd_it_waits)
@@ -92,16 +94,3 @@ START_TEST(a_master_without_vxconfigd_is_told)
 	ck_assert(!relay_has(&configd, txid));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_relay");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, without_vxclustd_it_waits);
-	tcase_add_test(all, what_is_too_large_is_answered);
-	tcase_add_test(all, a_master_without_vxconfigd_is_told);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -90,6 +90,8 @@ static unsigned int disks_of(const char *name)
 	return disks;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(each_mirror_is_replaced_in_turn)
 {
 	const uint64_t maps = sample_vol(s, "v")->maps;
@@ -326,26 +328,3 @@ START_TEST(a_later_snapshot_holds_up_only_the_conversion)
 	finish();
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("relayout");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, each_mirror_is_replaced_in_turn);
-	tcase_add_test(all, nothing_changes_unless_the_last_step_fits);
-	tcase_add_test(all, a_detached_mirror_keeps_its_data);
-	tcase_add_test(all, a_mirror_that_an_older_release_has_completed_stays);
-	tcase_add_test(all, a_new_mirror_gives_way_to_a_returning_plex);
-	tcase_add_test(all, three_failed_mirrors_stop_it);
-	tcase_add_test(all, an_aborted_relayout_can_be_reversed);
-	tcase_add_test(all, a_new_mirror_stays_at_its_site);
-	tcase_add_test(all, a_conversion_needs_equal_mirrors_and_recovers_the_last_stripe);
-	tcase_add_test(all, plexes_on_one_disk_become_columns_of_one_mirror);
-	tcase_add_test(all, a_conversion_keeps_a_mirror_off_the_failing_disks);
-	tcase_add_test(all, a_volume_with_a_snapshot_is_not_converted);
-	tcase_add_test(all, a_later_snapshot_holds_up_only_the_conversion);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

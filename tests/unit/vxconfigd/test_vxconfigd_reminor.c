@@ -25,13 +25,3 @@ START_TEST(reminor_numbers_idle_volumes)
 	sample_free(s);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("reminor");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, reminor_numbers_idle_volumes);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

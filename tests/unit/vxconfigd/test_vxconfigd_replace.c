@@ -55,6 +55,8 @@ static void assert_needs_full_copy(const char *name)
 	ck_assert_uint_eq(sample_vol(s, "vol")->since, 0);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(a_removed_disk_keeps_its_records)
 {
 	size_t subdisks = s->config->n_sd;
@@ -234,25 +236,3 @@ START_TEST(a_clone_shares_no_identity_with_its_original)
 	proto_free(clone);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("replace");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, a_removed_disk_keeps_its_records);
-	tcase_add_test(all, a_new_disk_never_gets_a_fast_resync);
-	tcase_add_test(all, the_last_plex_is_given_up_only_by_force);
-	tcase_add_test(all, a_plex_on_a_new_disk_is_chosen_only_by_force);
-	tcase_add_test(all, a_dissociated_plex_counts_as_data);
-	tcase_add_test(all, the_last_disk_stays);
-	tcase_add_test(all, the_new_disk_must_fit);
-	tcase_add_test(all, a_disk_grows_with_its_device);
-	tcase_add_test(all, a_disk_shrinks_only_to_its_last_subdisk);
-	tcase_add_test(all, a_flush_distrusts_only_restored_mirrors);
-	tcase_add_test(all, a_restored_source_ends_the_fast_resync_of_other_plexes);
-	tcase_add_test(all, a_clone_shares_no_identity_with_its_original);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -60,15 +60,3 @@ START_TEST(a_file_has_no_reservations)
 	fclose(file);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_reservation");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, keys_and_holder_are_big_endian);
-	tcase_add_test(all, a_reply_that_is_cut_off_is_refused);
-	tcase_add_test(all, a_file_has_no_reservations);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -30,6 +30,8 @@ static size_t subdisks(const char *name)
 	return count;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(a_volume_grows_where_it_is)
 {
 	sample_do(s, "vxassist -g data make v 10m layout=mirror logtype=drl d1 d2");
@@ -145,19 +147,3 @@ START_TEST(what_is_refused)
 	sample_refuse(s, "vxassist -g data growby v 10m", MSG_VOLUME_NOT_STARTED, "v");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_resize");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, a_volume_grows_where_it_is);
-	tcase_add_test(all, other_disks_are_taken);
-	tcase_add_test(all, stripes_grow_by_rows);
-	tcase_add_test(all, regions_become_longer);
-	tcase_add_test(all, detached_plexes_grow_too);
-	tcase_add_test(all, what_is_refused);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

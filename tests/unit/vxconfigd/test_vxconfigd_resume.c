@@ -52,6 +52,8 @@ static void teardown(void)
 	sample_free(s);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(a_point_only_advances_and_only_for_its_attach)
 {
 	uint64_t number = sample_plex(s, "v-03")->attach;
@@ -78,7 +80,7 @@ static const struct {
 	{ { "vxplex -g data dis v-03", "vxplex -g data att v v-03" }, false },
 };
 
-START_TEST(a_point_lasts_while_its_plex_misses_nothing)
+START_LOOP_TEST(a_point_lasts_while_its_plex_misses_nothing, 0, VX_COUNT_OF(changes))
 {
 	for (size_t i = 0; changes[_i].command[i] != NULL; i++) {
 		sample_do(s, changes[_i].command[i]);
@@ -87,7 +89,7 @@ START_TEST(a_point_lasts_while_its_plex_misses_nothing)
 }
 END_TEST
 
-START_TEST(a_forced_view_or_an_older_release_ends_a_point)
+START_LOOP_TEST(a_forced_view_or_an_older_release_ends_a_point, 0, 2)
 {
 	maps_carry(s->config, 0x200, true);
 	since_carry(s->config, 0x200, false);
@@ -145,19 +147,3 @@ START_TEST(freed_space_is_recorded_for_a_day)
 	ck_assert(dm->n_freed == 1 && dm->freed[0]->first == 4096 && dm->freed[0]->end == 6144);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd resume");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, a_point_only_advances_and_only_for_its_attach);
-	tcase_add_loop_test(all, a_point_lasts_while_its_plex_misses_nothing, 0,
-			    VX_COUNT_OF(changes));
-	tcase_add_loop_test(all, a_forced_view_or_an_older_release_ends_a_point, 0, 2);
-	tcase_add_test(all, only_free_space_is_reclaimed);
-	tcase_add_test(all, freed_space_is_recorded_for_a_day);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -170,7 +170,9 @@ static bool run_random_command(struct sample *s, unsigned int *seed)
 	return true;
 }
 
-START_TEST(commands_have_the_same_results)
+TEST_CASE("all", .timeout_s = 120);
+
+START_LOOP_TEST(commands_have_the_same_results, 0, SEEDS)
 {
 	struct sample *s = group_create();
 	unsigned int seed = (unsigned int)_i, changes = 0;
@@ -234,7 +236,7 @@ static Vx__Delta *random_delta(const Vx__Config *config, unsigned int *seed)
 	return delta;
 }
 
-START_TEST(damaged_changes_have_the_same_verdicts)
+START_LOOP_TEST(damaged_changes_have_the_same_verdicts, 0, SEEDS)
 {
 	struct sample *s = group_create();
 	unsigned int seed = (unsigned int)_i, accepted = 0, refused = 0;
@@ -297,17 +299,3 @@ START_TEST(a_plan_detaches_stale_plexes_of_other_volumes)
 	group_free(s);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_revision");
-	TCase *all = tcase_create("all");
-
-	tcase_set_timeout(all, 120);
-	tcase_add_loop_test(all, commands_have_the_same_results, 0, SEEDS);
-	tcase_add_loop_test(all, damaged_changes_have_the_same_verdicts, 0, SEEDS);
-	tcase_add_test(all, a_small_change_examines_only_its_volume);
-	tcase_add_test(all, a_plan_detaches_stale_plexes_of_other_volumes);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

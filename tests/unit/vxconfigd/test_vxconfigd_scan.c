@@ -70,6 +70,8 @@ static void forget(struct memory *memory)
 	memory_free(memory);
 }
 
+TEST_CASE("files", .setup = files_setup, .teardown = files_teardown);
+
 START_TEST(a_copy_is_never_the_disk)
 {
 	struct memory *memory = remember();
@@ -155,7 +157,7 @@ static const char *content_type(void)
 	return disk_by_device(set, "c1")->content.type;
 }
 
-START_TEST(foreign_data_is_kept_unless_forced)
+START_LOOP_TEST(foreign_data_is_kept_unless_forced, 0, VX_COUNT_OF(signatures))
 {
 	put_signature(_i);
 	ck_assert_str_eq(content_type(), signatures[_i].type);
@@ -200,19 +202,3 @@ START_TEST(a_pattern_may_have_a_blank)
 	disk_set_free(other);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("scan");
-	TCase *files = tcase_create("files");
-
-	tcase_add_checked_fixture(files, files_setup, files_teardown);
-	tcase_add_test(files, a_copy_is_never_the_disk);
-	tcase_add_test(files, nothing_tells_the_copy);
-	tcase_add_test(files, a_name_that_leads_elsewhere_is_not_used);
-	tcase_add_loop_test(files, foreign_data_is_kept_unless_forced, 0, VX_COUNT_OF(signatures));
-	tcase_add_test(files, the_limit_of_paths_costs_no_disk);
-	tcase_add_test(files, a_pattern_may_have_a_blank);
-	suite_add_tcase(suite, files);
-	return suite_run(suite);
-}

@@ -27,6 +27,8 @@ static void refused(const char *line)
 		      line, s->text);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(larger_sectors_are_refused)
 {
 	sample_do(s, "vxassist -g data make vol 10m layout=mirror init=active d1 d2");
@@ -71,17 +73,3 @@ START_TEST(columns_have_the_size_of_the_whole)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("sector");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, larger_sectors_are_refused);
-	tcase_add_test(all, allocation_passes_them_over);
-	tcase_add_test(all, smaller_sectors_change_nothing);
-	tcase_add_test(all, columns_have_the_size_of_the_whole);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -71,6 +71,8 @@ static bool is_started(const char *vol)
 	return sample_vol(s, vol)->kstate == VX__KSTATE__KS_ENABLED;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(stamps_that_prove_nothing)
 {
 	ck_assert(!group_open());
@@ -83,7 +85,7 @@ START_TEST(stamps_that_prove_nothing)
 }
 END_TEST
 
-START_TEST(only_its_plex_goes)
+START_LOOP_TEST(only_its_plex_goes, 0, 3)
 {
 	static const char *const plex[] = { "v-01", "v-02", "v-03" };
 
@@ -146,7 +148,7 @@ START_TEST(what_is_made_later_is_not_in_doubt)
 END_TEST
 
 /* The second disk is there, or comes late. */
-START_TEST(among_doubts_the_administrator_chooses)
+START_LOOP_TEST(among_doubts_the_administrator_chooses, 0, 2)
 {
 	sample_do(s, "vxvol -g data stop v");
 	set_back(0);
@@ -191,7 +193,7 @@ START_TEST(half_a_copy_is_chosen_by_force_only)
 }
 END_TEST
 
-START_TEST(a_lost_log_does_not_bar_the_start)
+START_LOOP_TEST(a_lost_log_does_not_bar_the_start, 0, 2)
 {
 	sample_do(s, "vxvol -g data stop v");
 	s->env.disk_count = _i == 0 ? 2 : DISKS;
@@ -223,7 +225,7 @@ START_TEST(what_cannot_be_chosen)
 }
 END_TEST
 
-START_TEST(a_late_disk_is_found_at_the_start)
+START_LOOP_TEST(a_late_disk_is_found_at_the_start, 0, 2)
 {
 	sample_do(s, "vxvol -g data stop v");
 	set_back(1);
@@ -245,27 +247,3 @@ START_TEST(the_configuration_is_set_back_too)
 	ck_assert_uint_eq(look(), 0);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("setback");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, stamps_that_prove_nothing);
-	tcase_add_loop_test(all, only_its_plex_goes, 0, 3);
-	tcase_add_test(all, the_only_plex_stays);
-	tcase_add_test(all, the_last_mirror_is_not_copied_over_a_detached_one);
-	tcase_add_test(all, a_doubt_outlives_the_next_stop);
-	tcase_add_test(all, what_is_made_later_is_not_in_doubt);
-	tcase_add_loop_test(all, among_doubts_the_administrator_chooses, 0, 2);
-	tcase_add_test(all, a_late_old_mirror_does_not_stand_in_for_a_detached_one);
-	tcase_add_test(all, half_a_copy_is_chosen_by_force_only);
-	tcase_add_loop_test(all, a_lost_log_does_not_bar_the_start, 0, 2);
-	tcase_add_test(all, what_is_left_is_kept_while_the_source_is_away);
-	tcase_add_test(all, what_cannot_be_chosen);
-	tcase_add_loop_test(all, a_late_disk_is_found_at_the_start, 0, 2);
-	tcase_add_test(all, the_configuration_is_set_back_too);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -62,6 +62,8 @@ static bool takes(const char *first, const char *second)
 	return taken;
 }
 
+TEST_CASE("requests that share a transaction", .setup = setup, .teardown = teardown);
+
 START_TEST(together_is_one_after_the_other)
 {
 	Vx__Config *before = proto_clone(s->config);
@@ -218,20 +220,3 @@ START_TEST(each_has_an_id)
 	proto_free(next);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("share");
-	TCase *tcase = tcase_create("requests that share a transaction");
-
-	tcase_add_checked_fixture(tcase, setup, teardown);
-	tcase_add_test(tcase, together_is_one_after_the_other);
-	tcase_add_test(tcase, each_has_its_outcome);
-	tcase_add_test(tcase, no_record_is_changed_by_two);
-	tcase_add_test(tcase, what_is_freed_is_not_given_away);
-	tcase_add_test(tcase, neither_too_many_nor_too_large);
-	tcase_add_test(tcase, disks_and_the_group_are_changed_alone);
-	tcase_add_test(tcase, each_has_an_id);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -5,6 +5,8 @@
 
 #define DISKS (VX_COPIES_MAX + 3)
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 /*
  * D12: a group has more disks than copies, and nothing says which disks hold one before they are read:
  * a node that starts reads every disk whose label names the group.
@@ -61,16 +63,3 @@ START_TEST(too_many_disks)
 	ck_assert_ptr_null(shelf_open(configd.shelf, REGION_DGID, NULL));
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_shelf");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, every_disk_of_the_group_is_read);
-	tcase_add_test(all, too_many_disks);
-	tcase_add_test(all, the_last_member_closes);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

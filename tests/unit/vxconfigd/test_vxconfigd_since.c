@@ -51,6 +51,8 @@ static void synced(const char *plex)
 	plan_free(plan);
 }
 
+TEST_CASE("since", .setup = setup, .teardown = teardown);
+
 START_TEST(a_generation_lasts_until_no_plex_lacks_anything)
 {
 	uint64_t since;
@@ -101,7 +103,7 @@ static const struct {
 	{ true, "vxplex -g data -o fmr -o nofmr att v v-02", false },
 };
 
-START_TEST(a_disk_that_failed_is_not_trusted)
+START_LOOP_TEST(a_disk_that_failed_is_not_trusted, 0, VX_COUNT_OF(attaches))
 {
 	if (attaches[_i].failed) {
 		fails("v-02");
@@ -198,19 +200,3 @@ START_TEST(the_epoch_vouches)
 	proto_free(before);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd since");
-	TCase *tcase = tcase_create("since");
-
-	tcase_add_checked_fixture(tcase, setup, teardown);
-	tcase_add_test(tcase, a_generation_lasts_until_no_plex_lacks_anything);
-	tcase_add_loop_test(tcase, a_disk_that_failed_is_not_trusted, 0, VX_COUNT_OF(attaches));
-	tcase_add_test(tcase, what_was_not_complete_lacks_all);
-	tcase_add_test(tcase, a_log_keeps_it);
-	tcase_add_test(tcase, regions_need_room);
-	tcase_add_test(tcase, the_epoch_vouches);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -45,6 +45,8 @@ static bool is_detached(const char *name)
 	return sample_plex(s, name)->kstate == VX__KSTATE__KS_DETACHED;
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(a_volume_gets_a_mirror_and_a_log_at_each_site)
 {
 	uint32_t sites[2] = { 0 };
@@ -180,24 +182,3 @@ START_TEST(either_site_has_a_majority_with_the_third_place)
 			 1);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("sites");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, a_volume_gets_a_mirror_and_a_log_at_each_site);
-	tcase_add_test(all, a_plex_grows_and_moves_only_within_its_site);
-	tcase_add_test(all, a_command_takes_no_mirror_from_a_site);
-	tcase_add_test(all, one_failure_detaches_the_site_in_one_transaction);
-	tcase_add_test(all, a_site_with_the_only_copy_of_a_volume_stays);
-	tcase_add_test(all, a_site_comes_back_only_as_a_whole);
-	tcase_add_test(all, no_force_overwrites_a_site_while_the_other_is_lost);
-	tcase_add_test(all, an_offline_site_waits_for_its_command);
-	tcase_add_test(all, only_force_goes_back_to_a_detached_site);
-	tcase_add_test(all, a_shrunk_volume_has_lost_the_point_in_time);
-	tcase_add_test(all, either_site_has_a_majority_with_the_third_place);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -86,8 +86,10 @@ static Vx__IodSuspend suspension_of(const char *line)
 	return suspend;
 }
 
+TEST_CASE("snapshot", .setup = setup, .teardown = teardown);
+
 /* V84 */
-START_TEST(one_transaction_splits_all_origins)
+START_LOOP_TEST(one_transaction_splits_all_origins, 0, 2)
 {
 	static const char *const command[] = {
 		"vxassist -g data snapshot v w",
@@ -186,7 +188,7 @@ static void (*const doubts[])(void) = { lose_origin_log, lose_snapshot_log, take
 					import_by_force, set_the_disk_back, choose_an_old_plex };
 
 /* V85 */
-START_TEST(a_doubt_costs_a_full_copy)
+START_LOOP_TEST(a_doubt_costs_a_full_copy, 0, VX_COUNT_OF(doubts))
 {
 	take();
 	doubts[_i]();
@@ -198,7 +200,7 @@ START_TEST(a_doubt_costs_a_full_copy)
 END_TEST
 
 /* V86: the second run copies everything, which the origin's log does not record. */
-START_TEST(a_restore_copies_from_the_snapshot)
+START_LOOP_TEST(a_restore_copies_from_the_snapshot, 0, 2)
 {
 	bool fast = _i == 0;
 
@@ -222,7 +224,7 @@ START_TEST(a_restore_copies_from_the_snapshot)
 }
 END_TEST
 
-START_TEST(a_snapshot_becomes_an_ordinary_volume)
+START_LOOP_TEST(a_snapshot_becomes_an_ordinary_volume, 0, 3)
 {
 	static const char *const command[] = {
 		"vxassist -g data snapclear snap",
@@ -287,7 +289,7 @@ static const struct {
 	{ "source=v/newvol=snap/plex=v-01,v-02,v-04", MSG_PLEX_LAST },
 };
 
-START_TEST(a_tuple_is_read_or_refused)
+START_LOOP_TEST(a_tuple_is_read_or_refused, 0, VX_COUNT_OF(tuples))
 {
 	struct sample_words *words = malloc(sizeof(*words));
 	Vx__Reply *reply = PROTO_NEW(vx__reply, Vx__Reply);
@@ -309,22 +311,3 @@ START_TEST(a_tuple_is_read_or_refused)
 	free(words);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd snapshot");
-	TCase *tcase = tcase_create("snapshot");
-
-	tcase_add_checked_fixture(tcase, setup, teardown);
-	tcase_add_loop_test(tcase, one_transaction_splits_all_origins, 0, 2);
-	tcase_add_test(tcase, a_snapback_copies_the_changes);
-	tcase_add_test(tcase, a_refresh_keeps_the_settings);
-	tcase_add_loop_test(tcase, a_doubt_costs_a_full_copy, 0, VX_COUNT_OF(doubts));
-	tcase_add_loop_test(tcase, a_restore_copies_from_the_snapshot, 0, 2);
-	tcase_add_loop_test(tcase, a_snapshot_becomes_an_ordinary_volume, 0, 3);
-	tcase_add_test(tcase, snapabort_leaves_the_volume_as_it_was);
-	tcase_add_test(tcase, what_cannot_be_done_is_refused);
-	tcase_add_loop_test(tcase, a_tuple_is_read_or_refused, 0, VX_COUNT_OF(tuples));
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

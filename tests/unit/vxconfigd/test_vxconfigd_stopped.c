@@ -79,6 +79,8 @@ static void teardown(void)
 	sample_free(s);
 }
 
+TEST_CASE("all", .setup = setup, .teardown = teardown);
+
 START_TEST(a_volume_without_a_plex_never_starts)
 {
 	ck_assert_int_eq(make("vol e"), 0);
@@ -284,27 +286,3 @@ START_TEST(an_attach_needs_the_disks_that_the_start_will_write)
 	}
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_stopped");
-	TCase *all = tcase_create("all");
-
-	tcase_add_checked_fixture(all, setup, teardown);
-	tcase_add_test(all, an_attach_needs_the_disks_that_the_start_will_write);
-	tcase_add_test(all, a_volume_without_a_plex_never_starts);
-	tcase_add_test(all, only_a_stopped_empty_volume_lacks_a_plex);
-	tcase_add_test(all, the_first_plex_is_the_content_and_fills_the_others);
-	tcase_add_test(all, a_mixture_becomes_the_content_only_by_force);
-	tcase_add_test(all, fastresync_applies_as_on_a_started_volume);
-	tcase_add_test(all, a_plex_with_data_needs_an_accessible_source);
-	tcase_add_test(all, the_last_plex_leaves_only_a_stopped_volume_and_by_force);
-	tcase_add_test(all, no_plex_becomes_the_source_without_a_choice);
-	tcase_add_test(all, snapshots_lose_their_record_of_changes);
-	tcase_add_test(all, a_volume_on_which_others_depend_keeps_its_last_plex);
-	tcase_add_test(all, the_length_stays_within_the_plexes);
-	tcase_add_test(all, only_a_plex_that_was_never_used_shrinks_without_force);
-	tcase_add_test(all, a_name_is_temporary_only_during_a_temporary_import);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

@@ -44,7 +44,7 @@ START_TEST(a_member_that_the_copies_name_is_not_proven_off)
 END_TEST
 
 /* T20; _i: node 2 has seen the COMMIT of what node 1 runs. */
-START_TEST(a_disabled_group_goes_on_with_what_was_seen)
+START_LOOP_TEST(a_disabled_group_goes_on_with_what_was_seen, 0, 2)
 {
 	struct takeover_node node[] = { running(1, 5, 4 + (uint64_t)_i), running(2, 5, 4) };
 	const struct takeover_disk disk = { .error = -VX_E_MINORITY };
@@ -297,26 +297,3 @@ START_TEST(a_node_counts_once)
 	ck_assert(list[1].epoch == 5 && list[1].seq == 3);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("takeover");
-	TCase *tcase = tcase_create("takeover");
-
-	tcase_add_test(tcase, nobody_runs_it);
-	tcase_add_test(tcase, a_member_that_the_copies_name_is_not_proven_off);
-	tcase_add_test(tcase, a_node_remembers_more_than_the_copies_hold);
-	tcase_add_test(tcase, who_was_left_behind_does_not_count);
-	tcase_add_test(tcase, a_record_that_nobody_saw_committed_is_left_out);
-	tcase_add_test(tcase, copies_that_are_too_few_or_too_old_are_refused);
-	tcase_add_test(tcase, imports_and_deports);
-	tcase_add_test(tcase, half_of_the_copies_is_enough_for_members);
-	tcase_add_test(tcase, copies_without_a_content);
-	tcase_add_test(tcase, an_import_that_failed);
-	tcase_add_test(tcase, a_destroy_that_was_committed);
-	tcase_add_test(tcase, a_node_counts_once);
-	tcase_add_loop_test(tcase, a_disabled_group_goes_on_with_what_was_seen, 0, 2);
-	tcase_add_test(tcase, who_runs_a_disabled_group_folds_for_a_master_that_does_not);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -91,15 +91,3 @@ START_TEST(a_long_text_is_cut)
 	sample_free(s);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("tell");
-	TCase *tcase = tcase_create("a change in words");
-
-	tcase_add_test(tcase, each_command_in_words);
-	tcase_add_test(tcase, a_group_comes_and_goes);
-	tcase_add_test(tcase, a_long_text_is_cut);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -142,15 +142,3 @@ START_TEST(equal_after_a_change)
 	sample_free(s);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd_touched");
-	TCase *all = tcase_create("all");
-
-	tcase_add_test(all, no_more_than_changed);
-	tcase_add_test(all, changes_add_up);
-	tcase_add_test(all, equal_after_a_change);
-	suite_add_tcase(suite, all);
-	return suite_run(suite);
-}

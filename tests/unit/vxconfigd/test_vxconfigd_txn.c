@@ -380,26 +380,3 @@ START_TEST(it_begins_only_when_it_may)
 	ck_assert_int_eq(txn_can_begin(&txn, &node), -VX_E_BUSY);
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("txn");
-	TCase *tcase = tcase_create("txn");
-
-	tcase_add_test(tcase, one_transaction);
-	tcase_add_test(tcase, without_volumes_in_use_there_is_no_quiesce);
-	tcase_add_test(tcase, a_dry_run_ends_with_the_votes);
-	tcase_add_test(tcase, every_state_with_every_event);
-	tcase_add_test(tcase, messages_of_strangers_and_of_a_closed_view_are_dropped);
-	tcase_add_test(tcase, a_vxconfigd_that_goes_before_the_write_ends_it);
-	tcase_add_test(tcase, a_vxconfigd_that_goes_after_the_write_does_not);
-	tcase_add_test(tcase, a_join_puts_aside_what_is_not_quiesced_and_waits_for_the_rest);
-	tcase_add_test(tcase, a_hold_leaves_what_is_closed);
-	tcase_add_test(tcase, a_write_that_fails_asks_for_a_view);
-	tcase_add_test(tcase, time_outs);
-	tcase_add_test(tcase, a_new_log_that_is_late_asks_for_a_view);
-	tcase_add_test(tcase, it_knows_whom_it_waits_for);
-	tcase_add_test(tcase, it_begins_only_when_it_may);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

@@ -31,6 +31,8 @@ static bool is_current(const char *plex)
 	return plex_is_current(sample_vol(s, "v"), sample_plex(s, plex));
 }
 
+TEST_CASE("undecided", .setup = setup, .teardown = teardown);
+
 START_TEST(the_newest_backup_is_trusted)
 {
 	restore_config_recreate(s->config, true);
@@ -58,7 +60,7 @@ static const char *const refused[] = {
 	"vxdg -g data -k rmdisk d2",
 };
 
-START_TEST(no_command_starts_it_or_gives_up_a_plex)
+START_LOOP_TEST(no_command_starts_it_or_gives_up_a_plex, 0, VX_COUNT_OF(refused))
 {
 	restore_config_recreate(s->config, false);
 
@@ -104,7 +106,7 @@ START_TEST(a_detached_plex_may_be_the_current_one)
 }
 END_TEST
 
-START_TEST(equal_plexes_get_the_states_of_the_backup)
+START_LOOP_TEST(equal_plexes_get_the_states_of_the_backup, 0, 2)
 {
 	if (_i == 1) {
 		sample_do(s, "vxplex -g data det v-02");
@@ -136,7 +138,7 @@ START_TEST(init_clean_chooses_too_and_the_start_copies)
 }
 END_TEST
 
-START_TEST(it_can_be_zeroed_or_removed)
+START_LOOP_TEST(it_can_be_zeroed_or_removed, 0, 2)
 {
 	restore_config_recreate(s->config, false);
 	sample_do(s, _i == 0 ? "vxvol -g data init zero v" : "vxassist -g data remove volume v");
@@ -162,25 +164,3 @@ START_TEST(each_subvolume_needs_its_own_choice)
 	sample_do(s, "vxvol -g data start l");
 }
 END_TEST
-
-int main(void)
-{
-	Suite *suite = suite_create("vxconfigd undecided");
-	TCase *tcase = tcase_create("undecided");
-
-	tcase_add_checked_fixture(tcase, setup, teardown);
-	tcase_add_test(tcase, the_newest_backup_is_trusted);
-	tcase_add_test(tcase, a_volume_with_one_plex_needs_no_choice);
-	tcase_add_loop_test(tcase, no_command_starts_it_or_gives_up_a_plex, 0,
-			    VX_COUNT_OF(refused));
-	tcase_add_test(tcase, a_snapshot_from_a_backup_keeps_its_plexes);
-	tcase_add_test(tcase, the_refusal_names_the_plexes_and_the_way_out);
-	tcase_add_test(tcase, a_detached_plex_may_be_the_current_one);
-	tcase_add_loop_test(tcase, equal_plexes_get_the_states_of_the_backup, 0, 2);
-	tcase_add_test(tcase, a_late_comparison_does_not_undo_a_choice);
-	tcase_add_test(tcase, init_clean_chooses_too_and_the_start_copies);
-	tcase_add_loop_test(tcase, it_can_be_zeroed_or_removed, 0, 2);
-	tcase_add_test(tcase, each_subvolume_needs_its_own_choice);
-	suite_add_tcase(suite, tcase);
-	return suite_run(suite);
-}

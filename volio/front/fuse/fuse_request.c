@@ -45,12 +45,6 @@ static void fuse_init(struct fuse_slot *slot, const struct fuse_in_header *in)
 	out->max_readahead = 0;
 	out->flags =
 		args.flags & (FUSE_ASYNC_READ | FUSE_BIG_WRITES | FUSE_ASYNC_DIO | FUSE_MAX_PAGES);
-	if (slot->server->queues != NULL && fuse_arguments(slot, in, &args, sizeof(args)) &&
-	    (args.flags2 & FUSE_FLAG2_QUEUES) != 0) {
-		out->flags |= FUSE_INIT_EXT;
-		out->flags2 = FUSE_FLAG2_QUEUES;
-		slot->server->queues_agreed = true;
-	}
 	out->max_background = FUSE_SLOTS;
 	out->congestion_threshold = FUSE_SLOTS;
 	out->max_write = VX_IO_BYTES;

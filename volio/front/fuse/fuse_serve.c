@@ -16,7 +16,6 @@
 
 static void fuse_post(struct fuse_server *server);
 static void fuse_on_request(struct ring_op *op, int result);
-static void fuse_on_news(struct lane_end *end);
 static void fuse_recall(struct vio_prefetcher *prefetcher);
 
 static void fuse_ready(struct vio_waiter *waiter)
@@ -24,7 +23,7 @@ static void fuse_ready(struct vio_waiter *waiter)
 	fuse_post((struct fuse_server *)((char *)waiter - offsetof(struct fuse_server, waiter)));
 }
 
-int fuse_server_create(struct vio *vio, int fd, struct fuse_queues *queues,
+int fuse_server_create(struct vio *vio, int fd,
 		       void (*ask)(struct mail *mail), void *owner, struct fuse_server **out_server)
 {
 	struct fuse_server *server = calloc(1, sizeof(*server));
@@ -38,8 +37,6 @@ int fuse_server_create(struct vio *vio, int fd, struct fuse_queues *queues,
 	}
 	server->vio = vio;
 	server->fd = fd;
-	server->queues = queues;
-	server->news.run = fuse_on_news;
 	server->since_s = clock_wall_ms() / 1000;
 	server->ask = ask;
 	server->owner = owner;
@@ -154,7 +151,6 @@ static struct fuse_slot *fuse_slot_get(struct fuse_server *server, bool needed)
 	}
 	SLIST_REMOVE_HEAD(&server->free, link);
 	server->used++;
-	slot->entry = NULL;
 	slot->vector[0] = (struct iovec){ slot->head, sizeof(slot->head) };
 	slot->vector[1] = (struct iovec){ slot->request->buffer, VX_IO_BYTES };
 	return slot;
@@ -179,7 +175,6 @@ static void fuse_begin(struct fuse_slot *slot, size_t length)
 
 static void fuse_post(struct fuse_server *server)
 {
-	struct fuse_entry *entry;
 	struct fuse_slot *slot;
 
 	while (server->posted < server->wanted &&
@@ -188,21 +183,14 @@ static void fuse_post(struct fuse_server *server)
 		slot->op.done = fuse_on_request;
 		ring_readv(server->vio->lane->ring, &slot->op, server->fd, slot->vector, 2);
 	}
-	while (server->queues != NULL && (entry = fuse_queues_first(server->queues)) != NULL &&
-	       (slot = fuse_slot_get(server, true)) != NULL) {
-		slot->entry = entry;
-		fuse_begin(slot, fuse_entry_take(entry, slot->vector));
-	}
 }
 
 static void fuse_check_stop(struct fuse_server *server)
 {
-	if (server->stopping && server->used == 0 && server->stop != NULL &&
-	    (server->queues == NULL || fuse_queues_stop(server->queues))) {
+	if (server->stopping && server->used == 0 && server->stop != NULL) {
 		struct lane_call *call = server->stop;
 
 		server->stop = NULL;
-		lane_not_at_end(server->vio->lane, &server->news);
 		vio_unwait(server->vio, &server->waiter);
 		if (server->prefetches) {
 			LIST_REMOVE(&server->prefetcher, link);
@@ -252,24 +240,7 @@ static void fuse_on_answered(struct ring_op *op, int result)
 
 	(void)result; /* -ENOENT: the request was interrupted; -ENODEV: unmounted; nobody waits in
 			 both */
-	if (server->queues_agreed) {
-		server->queues_agreed = false;
-		fuse_queues_start(server->queues, server->vio->lane, &server->news);
-	}
 	fuse_slot_free(slot);
-	fuse_continue(server);
-}
-
-static void fuse_on_news(struct lane_end *end)
-{
-	struct fuse_server *server =
-		(struct fuse_server *)((char *)end - offsetof(struct fuse_server, news));
-	struct fuse_slot *slot;
-
-	while ((slot = SLIST_FIRST(&server->answered)) != NULL) {
-		SLIST_REMOVE_HEAD(&server->answered, link);
-		fuse_slot_free(slot);
-	}
 	fuse_continue(server);
 }
 
@@ -277,12 +248,6 @@ void fuse_reply(struct fuse_slot *slot, int error, const void *data, size_t leng
 {
 	slot->out.len = (uint32_t)(sizeof(slot->out) + (error == 0 ? length : 0));
 	slot->out.error = error;
-	if (slot->entry != NULL) {
-		fuse_entry_reply(slot->entry, &slot->out, data);
-		SLIST_INSERT_HEAD(&slot->server->answered, slot, link);
-		lane_at_end(slot->server->vio->lane, &slot->server->news);
-		return;
-	}
 	slot->vector[0] = (struct iovec){ &slot->out, sizeof(slot->out) };
 	slot->vector[1] = (struct iovec){ (void *)(uintptr_t)data, length };
 	slot->op.done = fuse_on_answered;

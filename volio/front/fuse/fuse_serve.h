@@ -20,7 +20,6 @@
 #include "volio/volume/permissions.h"
 
 struct vio;
-struct fuse_queues;
 struct fuse_server;
 
 /* This bit of a file handle marks the file of the loop device of vxiod (V68). */
@@ -62,8 +61,8 @@ struct fuse_waiting {
 	struct fuse_waiter of[VX_VOLUME_REQUESTS]; /* by slot */
 };
 
-/* Main thread. Takes fd (of /dev/fuse, non-blocking) over; queues, or NULL, must outlive it. 0 or -ENOMEM. */
-int fuse_server_create(struct vio *vio, int fd, struct fuse_queues *queues,
+/* Main thread. Takes fd (of /dev/fuse, non-blocking) over. 0 or -ENOMEM. */
+int fuse_server_create(struct vio *vio, int fd,
 		       void (*ask)(struct mail *mail), void *owner, struct fuse_server **out_server);
 void fuse_server_free(struct fuse_server *server); /* after fuse_run_stop() */
 void *fuse_server_owner(const struct fuse_server *server);

@@ -11,7 +11,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "volio/front/fuse/fuse_queues.h"
 #include "volio/front/fuse/fuse_serve.h"
 #include "volio/engine/vio.h"
 
@@ -24,7 +23,6 @@ struct fuse_slot {
 	SLIST_ENTRY(fuse_slot) link;
 	struct fuse_server *server;
 	struct io_request *request;
-	struct fuse_entry *entry; /* in which it came; NULL: from /dev/fuse */
 	struct iovec vector[2];
 	struct fuse_out_header out;
 	enum io_kind range_kind;
@@ -58,10 +56,6 @@ struct fuse_server {
 	struct vio_prefetcher prefetcher;
 	bool prefetches; /* it is in the volume's list */
 	bool recalled;	 /* the posted reads were cancelled, and no request has come since */
-	struct fuse_queues *queues;	/* NULL: none */
-	bool queues_agreed;		/* by the answer to INIT that is on its way */
-	struct fuse_slot_list answered; /* into their entries, in this round */
-	struct lane_end news;
 	struct vio_waiter waiter;
 	uint32_t used;		 /* slots that are not free */
 	uint32_t posted, wanted; /* reads that wait; how many should */

@@ -7,7 +7,6 @@
 #include <glob.h>
 #include <linux/fs.h>
 #include <linux/loop.h>
-#include <linux/magic.h>
 #include <linux/major.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -155,7 +154,7 @@ static int loopdev_open_file(const struct loopdev *loop)
 	if (statfs(loop->file, &status) != 0) {
 		return -errno;
 	}
-	if (status.f_type != FUSE_SUPER_MAGIC) {
+	if (status.f_type != MOUNTS_FUSE_TYPE) {
 		return -ENODEV;
 	}
 	fd = open(loop->file, (loop->read_only ? O_RDONLY : O_RDWR) | O_CLOEXEC);

@@ -2,56 +2,9 @@
 /* JSON of the listing commands: building it, and the smaller parts of the schema. */
 #include "vxconfigd/cmd/print/json.h"
 
-#include <stdlib.h>
 
-#include "base/text.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
 #include "vxconfigd/cmd/print/print_policy.h"
-
-static struct json_object *json_must(struct json_object *object)
-{
-	if (object == NULL) {
-		abort();
-	}
-	return object;
-}
-
-void json_add_text(struct json_object *object, const char *key, const char *value)
-{
-	size_t size = strlen(value) * strlen("\\xNN") + 1;
-	char *shown = heap_zero(size, 1);
-
-	text_escape(value, shown, size); /* JSON is UTF-8 */
-	json_object_object_add(object, key, json_must(json_object_new_string(shown)));
-	free(shown);
-}
-
-void json_add_number(struct json_object *object, const char *key, uint64_t value)
-{
-	json_object_object_add(object, key, json_must(json_object_new_uint64(value)));
-}
-
-void json_add_bool(struct json_object *object, const char *key, bool value)
-{
-	json_object_object_add(object, key, json_must(json_object_new_boolean(value)));
-}
-
-struct json_object *json_list(struct json_object *object, const char *key)
-{
-	struct json_object *list = json_must(json_object_new_array());
-
-	json_object_object_add(object, key, list);
-	return list;
-}
-
-struct json_object *json_entry(struct json_object *list)
-{
-	struct json_object *object = json_must(json_object_new_object());
-
-	json_object_array_add(list, object);
-	return object;
-}
 
 const char *json_line(struct json_object *object)
 {

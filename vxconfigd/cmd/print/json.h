@@ -13,17 +13,10 @@
 
 #include <json-c/json_object.h>
 
+#include "base/facts.h"
 #include "vxconfigd/cmd/print/listing.h"
 #include "vxha.pb-c.h"
 
-/* Building. An object that is added belongs to the one it was added to. */
-void json_add_text(struct json_object *object, const char *key, const char *value);
-void json_add_number(struct json_object *object, const char *key, uint64_t value);
-void json_add_bool(struct json_object *object, const char *key, bool value);
-/* A new array at key. */
-struct json_object *json_list(struct json_object *object, const char *key);
-/* A new object at the end of list. */
-struct json_object *json_entry(struct json_object *list);
 /* Prints object and frees it. */
 void json_print(struct json_object *object, FILE *out);
 /* Returns object as one line, which belongs to it. */

@@ -124,7 +124,7 @@ static const char *regex_skip_bracket(const char *at)
 	at += at[1] == '^' ? 2 : 1;
 	for (at += *at == ']'; *at != '\0' && *at != ']'; at++) {
 		if (at[0] == '[' && at[1] != '\0' && strchr(":.=", at[1]) != NULL) {
-			const char *end = strstr(at + 2, (const char[]){ at[1], ']', '\0' });
+			const char *end = strstr(at + 2, ((const char[]){ at[1], ']', '\0' }));
 
 			at = end != NULL ? end + 1 : at;
 		}
