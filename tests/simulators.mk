@@ -92,7 +92,7 @@ $(B)/tests/vxdatasim: $(DSIM_SRC:%.c=$(B)/datasim/%.o) $(B)/datasim/libvolio.a $
 # It links the objects of the product, apart from the four main() and the files that have one of its mutations.
 LIFE_MAINS := cpg/vxclustd.c vxconfigd/vxconfigd.c volio/vxiod.c agent/vxclustadm.c
 LIFE_SRC := $(wildcard tests/lifesim/*.c) tests/sim/runner.c $(LIFE_MAINS) $(call sources_with,LIFE_MUTANT)
-LIFE_WRAP := open close pread pwrite pwritev2 fallocate fdatasync fsync eventfd read write poll usleep sleep clock_gettime getrandom \
+LIFE_WRAP := conf_get open close pread pwrite pwritev2 fallocate fdatasync fsync eventfd read write poll usleep sleep clock_gettime getrandom \
 	getpid fork kill reboot gethostname geteuid sigprocmask mlock2 qb_log_callsite_get2 qb_log_real_ \
 	close_range udid_of_fd udid_is_global realpath stat fstat statx blkid_do_probe conf_text_read adm_daemons_ask cow_writers_note cow_stream_lead \
 	glob sem_wait sem_post io_submit io_request_put copy_run volume_read \

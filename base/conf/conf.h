@@ -20,7 +20,7 @@
 	X(disk_identity, "wwid", "wwid|node", "whether a disk has the same WWID on all nodes") \
 	X(fencing, "pacemaker", "pacemaker|unsafe-none", "who proves that a lost node is off") \
 	X(io_while_fencing, "exclusive", "exclusive|all|none", "the volumes that go on while a lost node is fenced") \
-	X(data_encryption, "auto", "auto|on|off", "TLS for exported disks; auto = if Corosync encrypts") \
+	X(data_encryption, "on", "on|off|auto", "TLS for exported disks; auto = on") \
 	X(data_link, "auto", "auto|0|1|2|3|4|5|6|7", "Corosync's link for exported disks; auto = any that works") \
 	X(data_port, "10810", "1-65535", "the TCP port at which this node serves its exported disks") \
 	X(debug, "no", CONF_YES_NO, "debug lines in the log file") \

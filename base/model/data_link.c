@@ -72,7 +72,7 @@ struct data_link_words data_link_explain(const Vx__DataLink *link)
 		words.cause = "encryption";
 		SAY(words.text, "Node %s (%s port %u) cannot encrypt, which this node requires.",
 		    link->node, link->address, link->port);
-		SAY(words.remedy, "Upgrade vxha there, or remove data_encryption from vxha.conf.");
+		SAY(words.remedy, "Upgrade vxha there, or set data_encryption = off in vxha.conf.");
 	} else if (link->error == -EMSGSIZE) {
 		words.cause = "mtu";
 		SAY(words.text, "Link %u to node %s (%s port %u) loses large packets.",

@@ -378,9 +378,6 @@ static bool setting_is(struct corosync_settings *settings, const char *key, cons
 /* Corosync takes a priority of 0 for the default, which is 1. */
 static void settings_read_reloadable(struct corosync_settings *settings)
 {
-	const bool has_secauth = setting_is(settings, "totem.secauth", "on", false);
-
-	settings->is_encrypted = !setting_is(settings, "totem.crypto_cipher", "none", !has_secauth);
 	for (int number = 0; number < VX_LINKS_MAX; number++) {
 		char key[CMAP_KEYNAME_MAXLEN];
 		uint8_t priority = 0;

@@ -41,7 +41,7 @@ uint32_t cluster_node_place(const struct cluster_info *info, uint32_t nodeid);
 /* The settings of the links that Corosync runs with (R37). */
 struct corosync_settings {
 	uint64_t handle;
-	bool is_known, is_knet, is_encrypted, uses_all, reload_has_failed;
+	bool is_known, is_knet, uses_all, reload_has_failed;
 	uint8_t priority[VX_LINKS_MAX];
 };
 

@@ -173,7 +173,6 @@ int corosync_links_read(struct corosync_reader *reader, const struct cluster_inf
 
 	memset(out_links, 0, sizeof(*out_links));
 	reader->has_failed = corosync_settings_read(&reader->settings) != 0;
-	out_links->is_encrypted = reader->settings.is_encrypted;
 	out_links->uses_all = reader->settings.uses_all;
 	out_links->reload_has_failed = reader->settings.reload_has_failed;
 	memcpy(out_links->priority, reader->settings.priority, sizeof(out_links->priority));

@@ -17,7 +17,6 @@ struct corosync_link {
 
 /* The index of a link is its number. Equal states have equal bytes. */
 struct corosync_links {
-	bool is_encrypted;
 	bool uses_all;		/* link_mode is active or rr, so the token is on every link */
 	bool reload_has_failed; /* Corosync has not taken the key that its file has now. */
 	uint8_t priority[VX_LINKS_MAX];

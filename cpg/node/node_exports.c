@@ -84,14 +84,9 @@ static void exports_announce(struct node *node, bool repeats)
 
 static Vx__Encryption encryption_of(const struct node *node)
 {
-	const char *setting = conf_get(node->conf, CONF_data_encryption);
-
-	if (strcmp(setting, "on") == 0) {
-		return VX__ENCRYPTION__ENCRYPTION_ON;
-	}
-	return strcmp(setting, "auto") == 0 && node->links.known.is_encrypted
-		       ? VX__ENCRYPTION__ENCRYPTION_AUTO
-		       : VX__ENCRYPTION__ENCRYPTION_OFF;
+	return strcmp(conf_get(node->conf, CONF_data_encryption), "off") == 0
+		       ? VX__ENCRYPTION__ENCRYPTION_OFF
+		       : VX__ENCRYPTION__ENCRYPTION_ON;
 }
 
 static Vx__Peer *peer_describe(struct node *node, const struct node_peer *known)

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "base/conf/conf.h"
+#include "tests/lifesim/wrap.h"
 #include "tests/lifesim/network.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/tally.h"
@@ -79,11 +81,8 @@ void corosync_reader_destroy(struct corosync_reader *reader)
 int corosync_links_read(struct corosync_reader *reader, const struct cluster_info *info,
 			struct corosync_links *out_links)
 {
-	const struct host *self = world.running->host;
-
 	(void)reader;
 	memset(out_links, 0, sizeof(*out_links));
-	out_links->is_encrypted = self->encrypts_since_us != 0;
 	out_links->count = info->count;
 	for (size_t i = 0; i < info->count; i++) {
 		out_links->node[i].nodeid = info->node[i].nodeid;
@@ -140,6 +139,15 @@ void corosync_play_reload(const struct step *step)
 			world_fail("KEY a connection that was made with the replaced key goes on");
 		}
 	}
+}
+
+/* All hosts have one vxha.conf, so this stands for a host's own line, and for the restart of its
+ * vxclustd. */
+WRAP(const char *, conf_get, const struct conf *conf, enum conf_key key)
+{
+	return key == CONF_data_encryption && world.running->host->encrypts_since_us != 0
+		       ? "on"
+		       : __real_conf_get(conf, key);
 }
 
 void corosync_play_encrypt(const struct step *step)

@@ -11,6 +11,7 @@
 #include "base/ipc/sockets.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "tests/lifesim/player.h"
 #include "tests/lifesim/tally.h"
 #include "volio/net/nbd_proto.h"
 #include "volio/net/wire.h"
@@ -488,8 +489,9 @@ int socket_receive_all(int fd, void *data, size_t length)
 
 static bool host_encrypts(const struct host *host)
 {
-	return host->encrypts_since_us != 0 &&
-	       world.now_us > host->encrypts_since_us + ENCRYPTS_AFTER_US;
+	return player_setting("data_encryption") == NULL ||
+	       (host->encrypts_since_us != 0 &&
+		world.now_us > host->encrypts_since_us + ENCRYPTS_AFTER_US);
 }
 
 /* V198, V199 */

@@ -479,6 +479,9 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	head->first_delays = head->last_delays = head->applications = seed;
 	snprintf(head->conf, sizeof(head->conf), "%s\n",
 		 story.opens_with_moves ? "hot_relocation = no" : "relocation_delay_s = 20");
+	if (seed % 5 < 2) {
+		text_append(head->conf, sizeof(head->conf), "data_encryption = off\n");
+	}
 	if (seed % 4 == 3 && !is_local && (head->features & WITH_SHARED) != 0) {
 		head->features |= WITH_FENCINGS;
 	}

@@ -144,7 +144,7 @@ START_TEST(conf_missing_is_told)
 			 "/nonexistent/vxha.conf does not exist, the defaults are used: "
 			 "block_driver=auto, disks=/dev/disk/by-id/*, disk_identity=wwid, "
 			 "fencing=pacemaker, io_while_fencing=exclusive, "
-			 "data_encryption=auto, data_link=auto, data_port=10810, "
+			 "data_encryption=on, data_link=auto, data_port=10810, "
 			 "debug=no, io_backend=auto, io_threads=0, "
 			 "io_timeout_s=60, mirror_timeout_s=10, "
 			 "outage_wait_s=600, punch_holes=yes, auto_reattach=yes, "

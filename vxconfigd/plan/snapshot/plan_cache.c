@@ -21,13 +21,13 @@ int plan_find_cache(struct plan_work *work, const char *name, Vx__Vol **out_vol)
 					   plan_group_name(work));
 }
 
-/* The defaults are those of VxVM. */
+/* V136: a cache grows only when it fills, so the needs of its origins limit it. */
 static void cache_begin(struct plan_work *work, Vx__Vol *vol, const char *name)
 {
 	plan_store_format(work, vol);
 	proto_string_set(&vol->store->cache, name);
 	vol->store->autogrow = true;
-	vol->store->max_len = MIN(2 * vol->len, MAX(vol->len, CACHE_MAX_SECTORS));
+	vol->store->max_len = MAX(vol->len, CACHE_MAX_SECTORS);
 	vol->store->highwater = HIGHWATER_PERCENT;
 }
 
