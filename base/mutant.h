@@ -521,6 +521,16 @@
 	X(T22_FREE, "a disk without a group has no lock that could stop an import") \
 	X(D48_RETRY, "the master tries again to enable a group whose disks refused writes") \
 	X(V139_CACHE, "a restore flushes the cache that has the writes to its source") \
+	X(V230_LATE, "a second mount stays unable to write when the first has ended") \
+	X(V230_JOIN, "a joining node learns who holds a volume") \
+	X(V231_WRITES, "a write to the file fails while another node has the volume mounted") \
+	X(V232_WAIT, "a mount waits until the unmount on another node has ended") \
+	X(V232_LOSS, "the device is writable before the fencing of its holder has ended") \
+	X(V232_ASK, "an open finds the device writable if the holder has just unmounted it") \
+	X(V234_FLUSH, "an unmount ends when the devices of the other nodes are writable") \
+	X(V234_READ, "a read of an exclusive volume that has just become free returns when the device is writable") \
+	X(V101_KEEP, "the cached writes of a container reach the volume") \
+	X(V101_DIRTY, "no other node gets a volume for which this one has cached writes") \
 	X(V211_FROZEN, "a suspended volume is flushed") \
 	X(V211_IDLE, "an idle mirror without a log is flushed") \
 	X(V212_READ, "a plex on which a write has failed is not read") \

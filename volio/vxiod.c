@@ -30,6 +30,7 @@
 #include "volio/front/fronts.h"
 #include "volio/net/network.h"
 #include "volio/os/fs_freeze.h"
+#include "volio/os/open_guard.h"
 #include "volio/os/users.h"
 #include "volio/volume/iod.h"
 #include "volio/front/loop/loop_helper.h"
@@ -100,6 +101,7 @@ static void iod_on_signal(void *ctx, int number)
 	}
 	log_notice("signal %d: ends", number);
 	iod->stopping = true;
+	loop_timer_cancel(&iod->holders_timer);
 	network_set_peers(iod->network, NULL);
 	end = calloc(1, sizeof(*end));
 	if (end == NULL) {
@@ -367,6 +369,9 @@ int main(int argc, char **argv)
 	}
 	if (argc > 0 && strcmp(argv[0], UBLK_HELPER_NAME) == 0) {
 		return ublk_helper_main();
+	}
+	if (argc > 0 && strcmp(argv[0], OPEN_HELPER_NAME) == 0) {
+		return open_guard_main();
 	}
 	if (fs_freeze_is_helper(argc, argv)) {
 		return fs_freeze_main(argv);

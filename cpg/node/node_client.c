@@ -155,6 +155,11 @@ static void port_event_send(struct node *node, enum node_client client, int inde
 	node_client_tell(node, client, &msg);
 }
 
+void node_port_tell_loss(struct node *node, uint32_t nodeid)
+{
+	port_event_send(node, NODE_IOD, port_index('v'), nodeid, false, false);
+}
+
 static void port_on_state(struct node *node, const Vx__PortState *state, uint32_t from)
 {
 	int index = port_index(state->port);

@@ -389,6 +389,7 @@ void node_client_ring_timing(struct node *node);
 void node_client_registered(struct node *node, enum node_client client);
 void node_port_reset(struct node *node);
 void node_port_announce(struct node *node);
+void node_port_tell_loss(struct node *node, uint32_t nodeid); /* V232 */
 /* Sends a packet that every program ignores, and returns its serial. */
 uint64_t node_port_probe(struct node *node);
 /* Is vxconfigd (port w) of a node up, as the stream says? */

@@ -80,6 +80,7 @@ static void node_on_confchg(void *ctx, const struct view_node *member, size_t me
 	node_list_meet(node, member, member_count);
 	for (size_t i = 0; i < left_count; i++) {
 		log_notice("node=%s left the Corosync process group of vxclustd", node_name(node, left[i].nodeid));
+		node_port_tell_loss(node, left[i].nodeid);
 	}
 	event.stops_again = node_exports_on_confchg(node, &event);
 	node_event(node, &event);

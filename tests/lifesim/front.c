@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "tests/lifesim/backups.h"
+#include "tests/lifesim/block_front.h"
 #include "tests/lifesim/model.h"
 #include "volio/engine/vio.h"
 #include "volio/front/fronts.h"
@@ -175,7 +176,7 @@ static const struct front_ops front_sim = { .name = "sim",
 static const struct front_ops front_none = { .name = "none", .start = front_start_none };
 
 const struct front_ops *const front_table[FRONT_COUNT] = {
-	[FRONT_fuse] = &front_sim, [FRONT_nbd] = &front_none, [FRONT_block] = &front_none
+	[FRONT_fuse] = &front_sim, [FRONT_nbd] = &front_none, [FRONT_block] = &front_sim_block
 };
 
 /* ---- one transfer ---- */

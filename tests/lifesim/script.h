@@ -13,7 +13,7 @@
 /* The bits follow the order of the words. */
 #define FEATURE_WORDS \
 	"shared takeover sites relayout repairs moves holes-ignored handovers local ioship " \
-	"reservations fencings ahead mixed"
+	"reservations fencings ahead mixed devices"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,
@@ -29,6 +29,7 @@ enum script_feature {
 	WITH_FENCINGS = 1 << 11,
 	WITH_AHEAD = 1 << 12,
 	WITH_MIXED = 1 << 13,
+	WITH_DEVICES = 1 << 14,
 };
 
 #define HOST_WORDS "a b c master slave"

@@ -357,6 +357,7 @@ static void resume_read(struct gather *gather)
 			loop_timer_cancel(&cluster->grace);
 			cluster->gate_open = true;
 			each_shared(cluster, resume_release, NULL);
+			holders_on_resume(cluster->iod);
 			log_info("view=%llu: gate open", (unsigned long long)cluster->view->epoch);
 		}
 		step_done(cluster, gather->error, gather->reason);

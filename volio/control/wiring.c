@@ -20,6 +20,7 @@
 static void wiring_on_all_connected(struct iod *iod)
 {
 	differs_on_view(iod);
+	holders_announce(iod);
 	openings_on_view(iod);
 	instants_on_view(iod);
 }
@@ -47,6 +48,7 @@ static void wiring_on_opens_changed(void *ctx)
 	struct iod *iod = ctx;
 
 	devices_opens_changed(iod);
+	holders_poke(iod);
 	cluster_poke(iod->cluster);
 }
 
@@ -95,6 +97,7 @@ static const struct cluster_ops cluster_ops = {
 	.poke = steps_poke,
 	.message = sync_receive,
 	.all_connected = wiring_on_all_connected,
+	.node_lost = holders_on_loss,
 	.stall_changed = iod_set_stall,
 	.lease = iod_set_lease,
 	.peers = wiring_on_peers,

@@ -76,7 +76,7 @@ void io_submit(struct io_request *request)
 	request->troubled_us = 0;
 	request->not_zeroed = request->has_next_plex = false;
 	vio->moved += request->kind == IO_READ || request->kind == IO_WRITE ? request->length : 0;
-	if (!request->of_block_device || lease_admit(request)) {
+	if (lease_admit(request)) {
 		gate_admit(request);
 	}
 }

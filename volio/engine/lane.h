@@ -70,6 +70,8 @@ struct lane {
 	TAILQ_HEAD(, hole) holes; /* that wait for their turn (holes.h) */
 	struct ring_op holes_op;
 	bool polls_holes;
+	_Atomic int mount_table; /* V234: for poll(); 0: none. Set by the main thread. */
+	uint32_t mount_changes;
 	struct copy_engine *copy;
 	struct pool_budget *budget;
 	struct pool *pool;

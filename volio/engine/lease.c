@@ -3,7 +3,9 @@
 #include "volio/engine/lease.h"
 
 #include <errno.h>
+#include <poll.h>
 
+#include "base/mutant.h"
 #include "volio/engine/engine.h"
 
 static void lease_on_done(struct io_request *request, int error)
@@ -31,17 +33,35 @@ static void lease_want(struct vio *vio)
 	}
 }
 
-bool lease_admit(struct io_request *request)
+/* V231 */
+static bool lease_refuses(const struct io_request *request)
+{
+	const uint32_t guards = (request->of_block_device ? GUARD_DEVICE : 0) |
+				(LIFE_MUTANT(V231_WRITES) ? 0 : GUARD_WRITES);
+
+	return request->kind != IO_READ && (request->vio->lease.guard & guards) != 0;
+}
+
+static bool lease_allows(struct io_request *request)
 {
 	struct vio *vio = request->vio;
 	struct vio_lease *lease = &vio->lease;
+	const bool is_required = lease->required && request->of_block_device;
+	const bool waits = (lease->guard & GUARD_WAITS) != 0 &&
+			   (request->of_block_device || request->kind != IO_READ);
 
-	/* A flush neither shows nor changes data. */
-	if (!atomic_load_explicit(&lease->required, memory_order_relaxed) ||
-	    request->kind == IO_FLUSH || vio->dead != 0) {
+	if (request->kind == IO_FLUSH ||
+	    vio->dead != 0) { /* A flush neither shows nor changes data. */
 		return true;
 	}
-	if (lease->granted) {
+	if (lease_refuses(request)) {
+		request->done(request, request->of_block_device ? -EIO : -EROFS);
+		return false;
+	}
+	if (!is_required && !waits) {
+		return true;
+	}
+	if (is_required && lease->granted) {
 		lease_use(request);
 		return true;
 	}
@@ -51,6 +71,59 @@ bool lease_admit(struct io_request *request)
 	lease_want(vio);
 	TAILQ_INSERT_TAIL(&lease->waiting, request, link);
 	return false;
+}
+
+/* V234: the main thread may not have heard of an unmount yet, so this thread asks the kernel. */
+static bool flush_admit(struct io_request *request)
+{
+	struct lane *lane = request->vio->lane;
+	struct vio_lease *lease = &request->vio->lease;
+	struct pollfd table = { .fd = lane->mount_table, .events = POLLPRI };
+	/* A device without a write cache gets no flushes (V182). */
+	const bool is_flush =
+		request->kind == IO_FLUSH ||
+		(request->kind == IO_WRITE && request->durable && request->vio->in_flight == 0);
+
+	if (!is_flush || lease->flush_waits.fn == NULL || LIFE_MUTANT(V234_FLUSH)) {
+		return true;
+	}
+	lane->mount_changes += table.fd != 0 && poll(&table, 1, 0) > 0;
+	if (TAILQ_EMPTY(&lease->flushes)) {
+		if (lease->mount_changes == lane->mount_changes) {
+			return true;
+		}
+		lease->mount_changes = lane->mount_changes;
+		mailbox_post(lane->main, &lease->flush_waits);
+	}
+	TAILQ_INSERT_TAIL(&lease->flushes, request, link);
+	return false;
+}
+
+void lease_run_flushes(struct lane_call *call)
+{
+	struct io_request_list flushes = TAILQ_HEAD_INITIALIZER(flushes);
+	struct io_request *request;
+
+	TAILQ_CONCAT(&flushes, &call->vio->lease.flushes, link);
+	lane_call_end(call, 0);
+	while ((request = TAILQ_FIRST(&flushes)) != NULL) {
+		TAILQ_REMOVE(&flushes, request, link);
+		if (lease_allows(request)) {
+			gate_admit(request);
+		}
+	}
+}
+
+bool lease_admit(struct io_request *request)
+{
+	if (request->transfer != NULL || request->vio->dead != 0) {
+		return true;
+	}
+	if (!request->of_block_device) {
+		return lease_allows(request);
+	}
+	atomic_store_explicit(&request->vio->lease.was_used, true, memory_order_relaxed);
+	return flush_admit(request) && lease_allows(request);
 }
 
 void lease_run_want(struct lane_call *call)
@@ -76,8 +149,8 @@ void lease_run_answer(struct lane_call *call)
 	lane_call_end(call, 0);
 	while ((request = TAILQ_FIRST(&waiting)) != NULL) {
 		TAILQ_REMOVE(&waiting, request, link);
-		if (error != 0) {
-			request->done(request, error);
+		if (error != 0 || lease_refuses(request)) {
+			request->done(request, error ?: -EIO);
 		} else {
 			lease_use(request);
 			gate_admit(request);

@@ -12,7 +12,16 @@
 
 #include "volio/engine/lane.h"
 
+/* V231: what the use of the volume on another node means here. */
+enum lease_guard {
+	GUARD_WRITES = 1 << 0, /* All writes fail. */
+	GUARD_DEVICE = 1 << 1, /* The block device's writes fail. */
+	GUARD_WAITS = 1 << 2,  /* Writes, and all requests of the block device, wait. */
+};
+
 struct vio_lease {
+	_Atomic uint32_t guard;	   /* enum lease_guard; set by the main thread */
+	atomic_bool was_used;	   /* by the block device, since the main thread has cleared this */
 	atomic_bool required;	   /* set by the main thread */
 	_Atomic uint32_t admitted; /* counts the requests that have used it */
 	atomic_bool write_waits;   /* a request that changes data waits for the answer (V101) */
@@ -21,10 +30,18 @@ struct vio_lease {
 	uint32_t active; /* requests that are using it */
 	struct io_request_list waiting;
 	struct mail wanted; /* to the main thread, when a request or an open needs it */
+
+	/* V234: flushes that wait after a change of the mount table */
+	uint32_t mount_changes; /* of the lane, when a flush last began to wait */
+	struct io_request_list flushes;
+	struct mail flush_waits; /* to the main thread; without a function none waits */
 };
 
-/* Returns true if the request of a block device may go on. Otherwise it waits for the lease. */
+/* Returns true if the request may go on. Otherwise it waits for the lease, or has failed. */
 bool lease_admit(struct io_request *request);
+
+/* Lets the waiting flushes go on. */
+void lease_run_flushes(struct lane_call *call);
 
 /* V101: posts the mail as a request would, unless the lease is granted or has been asked for. */
 void lease_run_want(struct lane_call *call);

@@ -32,6 +32,7 @@ int vio_create(struct lane *lane, const struct volconf *conf, uint32_t hold, voi
 	vio->owner = owner;
 	TAILQ_INIT(&vio->gate);
 	TAILQ_INIT(&vio->lease.waiting);
+	TAILQ_INIT(&vio->lease.flushes);
 	TAILQ_INIT(&vio->stranded);
 	TAILQ_INIT(&vio->parked);
 	TAILQ_INIT(&vio->marking);

@@ -7,10 +7,37 @@
 #include "volio/front/block_nodes.h"
 #include "volio/front/block_uevent.h"
 #include "volio/front/loop/loop_sweeper.h"
+#include "volio/os/open_guard.h"
 #include "volio/volume/front.h"
 #include "volio/volume/volume.h"
 
 LIST_HEAD(block_list, block_device);
+
+/* block_holder.c */
+struct block_search {
+	struct loop_timer timer;
+	int mount_table; /* /proc/self/mountinfo, which reports changes; -1: none */
+	struct use_search *running;
+	bool needs_mounts; /* The next search covers all devices. */
+	struct gather **waiting;
+	size_t waiting_count;
+};
+
+struct block_use {
+	pid_t pid; /* of the last user that was found; 0: it was no process */
+	bool is_mounted, is_mounted_here;
+	bool is_unmounting; /* A job waits for that. */
+	bool is_stirred;    /* It has had I/O or an event since the last search. */
+	uint64_t stirred_ms, due_ms, pause_ms, counts_ms;
+};
+
+/* block_opens.c */
+struct block_opens {
+	uint32_t guard_starts,
+		ticket_starts; /* of the helpers that know its nodes, and the tickets */
+	int *ticket;
+	size_t count;
+};
 
 struct block_front {
 	struct iod *iod;
@@ -20,6 +47,8 @@ struct block_front {
 	bool grows_in_use;
 	struct block_list devices;
 	struct block_watcher watcher;
+	struct open_guard guard;
+	struct block_search search;
 	struct loop_sweeper *sweeper;
 	struct loop_timer timer; /* finds the users that a leave waits for */
 	uint32_t going;		 /* devices whose removal has not ended */
@@ -32,6 +61,8 @@ enum block_work {
 	BLOCK_NODES_UPDATE,
 	BLOCK_RESIZE,
 	BLOCK_RESUME_DISCARDS,
+	BLOCK_PROTECT,
+	BLOCK_UNPROTECT,
 	BLOCK_FIND_USER, /* Only an unused device is replaced by a writable or resized one. */
 	BLOCK_DETACH,
 	BLOCK_DESTROY,
@@ -52,10 +83,14 @@ struct block_device {
 	bool is_snapshot;    /* when udev last examined it (V103) */
 	bool was_linked;     /* V131: it may have refused a discard since they were last resumed. */
 	bool awaits_unmount; /* Until then its discards stay off, as the log has said. */
+	bool is_protected;   /* V231: it was made read-only, */
+	bool is_new;	     /* ... unless it has been attached again since */
 	bool nodes_failed;   /* nodes says what was tried, not what is there */
 	struct block_geometry geometry; /* that it shows */
 	struct block_geometry next_geometry;
 	struct block_nodes nodes; /* its device is the number, also after a detach; 0: none */
+	struct block_use use;
+	struct block_opens opens;
 	int watch;
 	int kernel_watch;	     /* of the node in /dev */
 	struct loop_timer timer;     /* another try */
@@ -75,6 +110,15 @@ void block_look(void *state, const Vx__IodQuery *query, struct gather *gather);
 void block_on_leave(void *ctx);
 void block_find_user(void *device, struct gather *gather);
 void block_cache(void *what, enum front_cache_step step, struct gather *gather);
+/* block_holder.c: finds this node's uses of shared volumes (V230). */
+void block_search_start(struct block_front *front);
+void block_search_stop(struct block_front *front);
+void block_search_stir(struct block_device *device); /* It was opened or closed. */
+void block_find_mounts(void *device, struct gather *gather);
+/* block_opens.c: opens that wait for the holder's answer (V232). */
+void block_opens_on_open(void *ctx, dev_t number, int ticket);
+void block_opens_follow(struct block_device *device);
+bool block_is_changing(const void *what);
 /* block_mounts.c */
 void block_list_mounts(void *state, Vx__IodReport *report, struct gather *gather);
 

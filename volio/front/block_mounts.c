@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Lists the file systems that are mounted from volumes on this node, for vxstatus. */
-#include "volio/front/block_device.h"
+/* Finds the file systems that are mounted from volumes on this node, and lists them for vxstatus.
+ */
+#include "volio/front/block_mounts.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -12,23 +13,14 @@
 #include "base/paths.h"
 #include "base/proto.h"
 #include "base/text.h"
-#include "volio/os/users.h"
-
-struct file_system {
-	dev_t device, whole_device;
-	uint64_t start_sectors;
-	bool is_read_only;
-	char type[32], point[USERS_WHO_MAX];
-	char volume[2 * (VX_NAME_MAX + 1)]; /* "GROUP/VOLUME" if a loop device maps its file */
-};
+#include "volio/front/block_device.h"
 
 struct mount_search {
 	struct worker_job job;
 	struct block_front *front;
 	struct gather *gather;
 	Vx__IodReport *report;
-	struct file_system *found;
-	size_t count;
+	struct file_systems all;
 };
 
 static uint64_t sysfs_number(const char *dir, const char *name)
@@ -61,7 +53,7 @@ static void file_system_locate(struct file_system *fs)
 
 static void search_on_mount(void *ctx, const struct mounts_entry *mount)
 {
-	struct mount_search *search = ctx;
+	struct file_systems *search = ctx;
 	const dev_t device = users_mounted_device(mount);
 
 	if (device == 0) {
@@ -78,28 +70,38 @@ static void search_on_mount(void *ctx, const struct mounts_entry *mount)
 
 	*fs = (struct file_system){ .device = device,
 				    .whole_device = users_whole_device(device),
-				    .is_read_only = mount->is_read_only };
+				    .is_read_only = mount->is_read_only,
+				    .is_here = mount->is_here };
 	text_escape(mount->type, fs->type, sizeof(fs->type));
 	text_escape(mount->point, fs->point, sizeof(fs->point));
 	file_system_locate(fs);
 }
 
+void file_systems_find(struct file_systems *all)
+{
+	users_each_mount(search_on_mount, all);
+}
+
+bool file_system_is_on(const struct file_system *fs, dev_t device, const char *volume)
+{
+	return (device != 0 && device == fs->whole_device) || strcmp(fs->volume, volume) == 0;
+}
+
 static void search_run(struct worker_job *job)
 {
-	users_each_mount(search_on_mount, job);
+	file_systems_find(&((struct mount_search *)job)->all);
 }
 
 static void report_volume(const struct mount_search *search, const struct volume *volume)
 {
 	const struct block_device *device = volume->device[FRONT_block];
-	char name[sizeof(search->found->volume)];
+	char name[BLOCK_NAME_MAX];
 
 	snprintf(name, sizeof(name), "%s/%s", volume->conf->group, volume->conf->name);
-	for (size_t i = 0; i < search->count; i++) {
-		const struct file_system *fs = &search->found[i];
+	for (size_t i = 0; i < search->all.count; i++) {
+		const struct file_system *fs = &search->all.found[i];
 
-		if ((device == NULL || device->nodes.device != fs->whole_device) &&
-		    strcmp(fs->volume, name) != 0) {
+		if (!file_system_is_on(fs, device != NULL ? device->nodes.device : 0, name)) {
 			continue;
 		}
 
@@ -129,7 +131,7 @@ static void search_done(struct worker_job *job)
 		}
 	}
 	gather_end(search->gather, job->error, "too many jobs wait");
-	free(search->found);
+	free(search->all.found);
 	free(search);
 }
 

@@ -68,18 +68,23 @@ int block_watcher_add(const struct block_watcher *watcher, const char *path)
 		       : -1;
 }
 
-int block_watcher_add_kernel_node(const struct block_watcher *watcher, dev_t device)
+bool block_kernel_node(dev_t device, char *out_path)
 {
-	char dir[PATH_MAX], path[PATH_MAX];
+	char dir[PATH_MAX];
 	struct stat status;
 
 	if (sysfs_block_dir(device, dir) != 0) {
-		return -1;
+		return false;
 	}
-	snprintf(path, sizeof(path), "/dev%.64s", strrchr(dir, '/'));
-	return lstat(path, &status) == 0 && S_ISBLK(status.st_mode) && status.st_rdev == device
-		       ? block_watcher_add(watcher, path)
-		       : -1;
+	snprintf(out_path, PATH_MAX, "/dev%.64s", strrchr(dir, '/'));
+	return lstat(out_path, &status) == 0 && S_ISBLK(status.st_mode) && status.st_rdev == device;
+}
+
+int block_watcher_add_kernel_node(const struct block_watcher *watcher, dev_t device)
+{
+	char path[PATH_MAX];
+
+	return block_kernel_node(device, path) ? block_watcher_add(watcher, path) : -1;
 }
 
 void block_uevent_change(dev_t device)

@@ -7,6 +7,7 @@
 #ifndef VX_VOLIO_FRONT_BLOCK_UEVENT_H
 #define VX_VOLIO_FRONT_BLOCK_UEVENT_H
 
+#include <stdbool.h>
 #include <sys/types.h>
 
 #include "base/loop.h"
@@ -30,6 +31,8 @@ void block_watcher_read(const struct block_watcher *watcher);
 int block_watcher_add(const struct block_watcher *watcher, const char *path);
 /* The same for the kernel's own node of the device, such as /dev/loop5. */
 int block_watcher_add_kernel_node(const struct block_watcher *watcher, dev_t device);
+/* Fills out_path (PATH_MAX) with that node. Returns false if there is none. */
+bool block_kernel_node(dev_t device, char *out_path);
 
 /* Has the kernel send a change event for the device. Without a writable sysfs it does nothing. */
 void block_uevent_change(dev_t device);

@@ -154,7 +154,7 @@ static void block_probe_run(struct worker_job *job)
 	}
 	/* V101: a mapping or udev may still keep pages in the cache. */
 	if (probe->user.who[0] == '\0') {
-		probe->error = block_users_cache(probe->anchor, true);
+		probe->error = block_users_call(probe->anchor, LOOP_CACHE_PURGE);
 	}
 }
 
@@ -163,16 +163,20 @@ static void block_cache_run(struct worker_job *job)
 	struct block_probe *probe = (struct block_probe *)job;
 
 	if (probe->step != FRONT_CACHE_USERS) {
-		probe->error = block_users_cache(probe->anchor, probe->step == FRONT_CACHE_PURGE);
+		probe->error = block_users_call(probe->anchor, probe->step == FRONT_CACHE_PURGE
+								       ? LOOP_CACHE_PURGE
+								       : LOOP_CACHE_INSPECT);
 	}
-	users_find(&probe->user, 1);
+	if (probe->step != FRONT_CACHE_DIRTY) {
+		users_find(&probe->user, 1);
+	}
 }
 
 static void block_probed(struct worker_job *job)
 {
 	struct block_probe *probe = (struct block_probe *)job;
 
-	if (job->error == 0) {
+	if (job->error == 0 && probe->step != FRONT_CACHE_DIRTY) {
 		opens_use(&probe->volume->group->iod->opens, probe->volume, probe->user.pid,
 			  probe->user.who);
 	}

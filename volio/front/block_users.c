@@ -6,7 +6,6 @@
 #include <stdio.h>
 
 #include "base/limits.h"
-#include "volio/front/loop/loop_helper.h"
 
 /* A device that is gone has no user. Any other failure counts as one, which is the safe side. */
 static bool probe_finds_user(struct loop_helper *helper, const char *anchor)
@@ -34,11 +33,11 @@ void block_users_probe(struct user *user, char (*anchor)[BLOCK_PATH_MAX], size_t
 	loop_helper_end(&helper);
 }
 
-int block_users_cache(const char *anchor, bool purge)
+int block_users_call(const char *anchor, enum loop_verb verb)
 {
 	struct loopdev node = { 0 };
 	char reason[VX_REASON_MAX];
 
 	snprintf(node.path, sizeof(node.path), "%s", anchor);
-	return loop_helper_call(purge ? LOOP_CACHE_PURGE : LOOP_CACHE_INSPECT, &node, reason);
+	return loop_helper_call(verb, &node, reason);
 }

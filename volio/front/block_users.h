@@ -11,6 +11,7 @@
 #include <stddef.h>
 
 #include "volio/front/block_nodes.h"
+#include "volio/front/loop/loop_helper.h"
 #include "volio/os/users.h"
 
 #define BLOCK_USER_HIDDEN "its block device is in use"
@@ -22,7 +23,7 @@
  */
 void block_users_probe(struct user *user, char (*anchor)[BLOCK_PATH_MAX], size_t count);
 
-/* V101: runs block_cache_inspect() or _purge() in a helper, as vxiod never opens its devices. */
-int block_users_cache(const char *anchor, bool purge);
+/* Runs a function of block_cache.h in a helper, as vxiod never opens its devices. */
+int block_users_call(const char *anchor, enum loop_verb verb);
 
 #endif

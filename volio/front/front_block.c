@@ -122,6 +122,18 @@ static bool block_take(struct block_device *device, enum block_work work)
 	if (work == BLOCK_RESUME_DISCARDS) {
 		return block_take_discards(device);
 	}
+	if (work == BLOCK_UNPROTECT && step->error == -ESTALE) {
+		log_warning("%s: cached writes are discarded, because another node had the volume when they were made",
+			    device->nodes.path);
+		step->error = 0;
+	}
+	if ((work == BLOCK_PROTECT || work == BLOCK_UNPROTECT) && step->error == 0) {
+		device->is_protected = work == BLOCK_PROTECT;
+		device->is_new = false;
+		if (device->volume != NULL) {
+			holder_set_protected(device->volume, device->is_protected);
+		}
+	}
 	if (work == BLOCK_RESIZE && step->error == -EOPNOTSUPP) {
 		device->fixed_length = true;
 		step->error = 0;
@@ -129,6 +141,7 @@ static bool block_take(struct block_device *device, enum block_work work)
 	}
 	if (work == BLOCK_NODES_UPDATE) {
 		device->nodes_failed = step->error != 0;
+		device->opens.guard_starts = 0;
 		device->watch = device->nodes.wanted && step->error == 0 ?
 					block_watcher_add(&device->front->watcher, device->nodes.path) : -1;
 		if (device->volume != NULL && device->watch >= 0) {
@@ -144,6 +157,7 @@ static bool block_take(struct block_device *device, enum block_work work)
 	}
 	if (work == BLOCK_ATTACH || work == BLOCK_RESIZE) {
 		device->attached = true;
+		device->is_new |= work == BLOCK_ATTACH;
 		device->nodes.device = step->device;
 		device->geometry = device->next_geometry;
 	} else if (work == BLOCK_DETACH) {
@@ -170,6 +184,7 @@ static void block_ended(struct block_step *step)
 		block_tell(device);
 	}
 	if (later) {
+		block_opens_follow(device);
 		loop_timer_set(iod->loop, &device->timer, step->error != 0 || work != BLOCK_FIND_USER ?
 			       VX_DEVICE_RETRY_MS : VX_BLOCK_LOOK_MS, block_on_retry, device);
 	} else {
@@ -194,6 +209,10 @@ static void block_job_run(struct worker_job *job)
 
 	if (device->work == BLOCK_NODES_UPDATE) {
 		device->step.error = block_nodes_update(&device->nodes, device->step.reason);
+	} else if (device->work == BLOCK_PROTECT || device->work == BLOCK_UNPROTECT) {
+		device->step.error = block_users_call(device->nodes.anchor, device->work == BLOCK_PROTECT ? LOOP_PROTECT : LOOP_UNPROTECT);
+		snprintf(device->step.reason, sizeof(device->step.reason), "its read-only flag cannot be changed: %s",
+			 vx_strerror(device->step.error));
 	} else if (device->work == BLOCK_FIND_USER) {
 		users_find(&user, 1);
 		block_users_probe(&user, &device->nodes.anchor, 1);
@@ -220,7 +239,8 @@ static void block_job(struct block_device *device, enum block_work work, void (*
 	block_begin(device, work);
 	device->job.run = block_job_run;
 	device->job.done = done;
-	worker_submit(device->front->iod->worker, work == BLOCK_FIND_USER ? "" : "block nodes", &device->job);
+	worker_submit(device->front->iod->worker, work == BLOCK_NODES_UPDATE || work == BLOCK_DESTROY ? "block nodes" : "",
+		      &device->job);
 }
 
 /* ---- what comes next ---- */
@@ -346,6 +366,8 @@ static void block_next_attached(struct block_device *device)
 	}
 	if (!stays) {
 		driver->detach(device->state, block_begin(device, BLOCK_DETACH));
+	} else if (device->is_protected != holder_is_other(volume) || (device->is_protected && device->is_new)) {
+		block_job(device, holder_is_other(volume) ? BLOCK_PROTECT : BLOCK_UNPROTECT, block_job_done);
 	} else if (device->geometry.length != volume->conf->length && !device->fixed_length) {
 		device->next_geometry = device->geometry;
 		device->next_geometry.length = volume->conf->length;
@@ -362,6 +384,7 @@ static void block_next(struct block_device *device)
 	const struct block_driver *driver = device->front->driver;
 
 	device->was_linked |= device->volume != NULL && device->volume->conf->linked != 0;
+	block_opens_follow(device);
 	if (device->work != BLOCK_IDLE) {
 		return; /* block_ended() */
 	}
@@ -417,6 +440,17 @@ static void block_changed(void *what)
 	block_next(device);
 }
 
+static void block_follow_holder(void *what)
+{
+	struct block_device *device = what;
+
+	if (device->is_protected != holder_is_other(device->volume) && device->attached) {
+		block_next(device);
+	} else {
+		block_opens_follow(device);
+	}
+}
+
 static bool block_is_busy(void *state)
 {
 	struct block_front *front = state;
@@ -457,10 +491,13 @@ static const char *block_trouble(const void *device)
 static void block_remove(void *state, void *what, void (*done)(void *ctx), void *ctx)
 {
 	struct block_device *device = what;
+	struct volume *volume = device->volume;
 
 	(void)state;
 	device->front->going++;
 	device->volume = NULL;
+	holder_set_found(volume, VX__USE_KIND__USE_NONE, "");
+	holder_set_protected(volume, false);
 	device->done = done;
 	device->ctx = ctx;
 	block_next(device);
@@ -554,7 +591,7 @@ static void front_block_leave(struct iod *iod)
 static void block_on_event(void *ctx, int watch, enum block_event event)
 {
 	const struct block_front *front = ctx;
-	const struct block_device *device;
+	struct block_device *device;
 
 	LIST_FOREACH(device, &front->devices, link)
 	{
@@ -571,6 +608,7 @@ static void block_on_event(void *ctx, int watch, enum block_event event)
 		} else {
 			block_lease_closed(device->volume);
 		}
+		block_search_stir(device);
 	}
 }
 
@@ -653,6 +691,8 @@ static int block_start(struct iod *iod, void **out_front)
 	}
 	LIST_INIT(&front->devices);
 	block_watcher_start(&front->watcher, iod->loop, block_on_event, front);
+	front->guard = (struct open_guard){ .loop = iod->loop, .opened = block_opens_on_open, .ctx = front };
+	block_search_start(front);
 	*out_front = front;
 	return 0;
 }
@@ -663,6 +703,8 @@ static void block_stop(void *state)
 
 	loop_sweeper_stop(front->sweeper);
 	block_watcher_stop(&front->watcher);
+	open_guard_stop(&front->guard);
+	block_search_stop(front);
 	loop_timer_cancel(&front->timer);
 	free(front);
 }
@@ -682,6 +724,9 @@ const struct front_ops front_block = {
 	.cache = block_cache,
 	.report_opens = block_report_opens,
 	.leased = block_leased,
+	.find_mounts = block_find_mounts,
+	.follow_holder = block_follow_holder,
+	.is_changing = block_is_changing,
 	.device_number = block_device_number,
 	.length = block_length,
 	.driver = block_describe_driver,

@@ -11,14 +11,35 @@
 #include "volio/os/file_position.h"
 #include "volio/os/users.h"
 
+static void fuse_log_refusal(struct fuse_device *device, pid_t pid, const char *why)
+{
+	if (pid != device->refused_pid) {
+		log_warning("%s: process %d may not open it for writing: %s", device->path,
+			    (int)pid, why);
+	}
+	device->refused_pid = pid;
+}
+
 static void fuse_opened(struct opening *opening, int error, const char *reason)
 {
 	struct fuse_ask *ask =
 		(struct fuse_ask *)((char *)opening - offsetof(struct fuse_ask, opening));
+	struct fuse_device *device = fuse_server_owner(ask->server);
+	struct opens *opens = &device->front->iod->opens;
 
 	(void)reason;
-	ask->handle =
-		(uint64_t)(uintptr_t)opening->entry | (opening->of_loop ? FUSE_HANDLE_OF_LOOP : 0);
+	if (error == 0 && opening->look) { /* A full list is no reason for the monitor to fail. */
+		(void)opens_add(opens, NULL, ask->pid, opening->how, false, &opening->entry);
+	}
+	if (error == 0 && ask->write && !opening->of_loop &&
+	    holder_is_other(opening->entry->volume)) {
+		opens_remove(opens, opening->entry);
+		fuse_log_refusal(device, ask->pid, "another node has it mounted");
+		error = -ETXTBSY; /* V231 */
+	}
+	ask->handle = (uint64_t)(uintptr_t)opening->entry |
+		      (opening->of_loop ? FUSE_HANDLE_OF_LOOP : 0) |
+		      (opening->look ? FUSE_HANDLE_OF_PROBE : 0);
 	ask->result = error;
 	ask->file = NULL;
 	if (error == 0 && ask->write) {
@@ -36,7 +57,7 @@ static void fuse_opened(struct opening *opening, int error, const char *reason)
 static void fuse_open_volume(struct fuse_device *device, struct fuse_ask *ask)
 {
 	if (device->done != NULL) {
-		fuse_opened(&ask->opening, -ENODEV, "");
+		ask->opening.done(&ask->opening, -ENODEV, "");
 	} else {
 		volume_open(device->volume, &ask->opening);
 	}
@@ -69,11 +90,7 @@ static void fuse_guard_done(struct worker_job *job)
 	if (job->error != 0) {
 		fuse_opened(&ask->opening, -EAGAIN, "");
 	} else if (guard->user.who[0] != '\0') {
-		if (ask->pid != device->refused_pid) {
-			log_warning("%s: process %d may not open it for writing: %s", device->path,
-				    (int)ask->pid, guard->user.who);
-		}
-		device->refused_pid = ask->pid;
+		fuse_log_refusal(device, ask->pid, guard->user.who);
 		fuse_opened(&ask->opening, -ETXTBSY, "");
 	} else {
 		fuse_open_volume(device, ask);
@@ -112,14 +129,49 @@ static void fuse_on_open(struct fuse_device *device, struct fuse_ask *ask)
 	worker_submit(iod->worker, "", &guard->job);
 }
 
-static void fuse_on_release(struct fuse_device *device, struct fuse_ask *ask)
+static struct open_entry *fuse_entry_of(const struct opens *opens, uint64_t handle)
 {
-	struct opens *opens = &device->front->iod->opens;
-	uintptr_t address = ask->handle & ~FUSE_HANDLE_OF_LOOP;
+	uintptr_t address = handle & ~(FUSE_HANDLE_OF_LOOP | FUSE_HANDLE_OF_PROBE);
 	/* NOLINTNEXTLINE(performance-no-int-to-ptr): the kernel returns the handle as a number */
 	struct open_entry *entry = (struct open_entry *)address;
 
-	if (opens_has(opens, entry)) {
+	return opens_has(opens, entry) ? entry : NULL;
+}
+
+/* The probe's entry takes the place of the new one, because the kernel knows its handle. */
+static void fuse_counted(struct opening *opening, int error, const char *reason)
+{
+	struct fuse_ask *ask =
+		(struct fuse_ask *)((char *)opening - offsetof(struct fuse_ask, opening));
+	const struct fuse_device *device = fuse_server_owner(ask->server);
+	struct opens *opens = &device->front->iod->opens;
+	struct open_entry *probe = fuse_entry_of(opens, ask->handle);
+
+	(void)reason;
+	if (error == 0 && probe != NULL) {
+		probe->volume = opening->entry->volume;
+	}
+	if (error == 0) {
+		opens_remove(opens, opening->entry);
+	}
+	ask->result = error == 0 && probe == NULL ? -EMFILE : error;
+	fuse_answer(ask);
+}
+
+/* V233 */
+static void fuse_on_count(struct fuse_device *device, struct fuse_ask *ask)
+{
+	ask->opening =
+		(struct opening){ .pid = ask->pid, .how = front_fuse.name, .done = fuse_counted };
+	fuse_open_volume(device, ask);
+}
+
+static void fuse_on_release(struct fuse_device *device, struct fuse_ask *ask)
+{
+	struct opens *opens = &device->front->iod->opens;
+	struct open_entry *entry = fuse_entry_of(opens, ask->handle);
+
+	if (entry != NULL) {
 		opens_remove(opens, entry);
 	}
 	free(ask->file);
@@ -170,6 +222,9 @@ void fuse_on_ask(struct mail *mail)
 		break;
 	case FUSE_ASK_RELEASE:
 		fuse_on_release(device, ask);
+		break;
+	case FUSE_ASK_COUNT:
+		fuse_on_count(device, ask);
 		break;
 	case FUSE_ASK_POSITION:
 		ask->result = 0;

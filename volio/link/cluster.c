@@ -273,6 +273,9 @@ void cluster_on_port_event(struct cluster *cluster, const Vx__PortEvent *event)
 {
 	bool all_heard = cluster_all_hear(cluster);
 
+	if (!event->up && event->port == CLUSTER_PORT) {
+		cluster->ops->node_lost(cluster->iod, event->nodeid);
+	}
 	if (!cluster->live || event->port != CLUSTER_PORT) {
 		return;
 	}

@@ -30,6 +30,8 @@ struct cluster_ops {
 	void (*message)(struct iod *iod, uint32_t from, const uint8_t *data, size_t size);
 	/* Port v is now up on every member of the view. */
 	void (*all_connected)(struct iod *iod);
+	/* The vxiod of that node has gone. This also comes while the view is closed. */
+	void (*node_lost)(struct iod *iod, uint32_t nodeid);
 	/* V61: Corosync may now deliver nothing for this long without losing a member. */
 	void (*stall_changed)(struct iod *iod, uint32_t stall_ms);
 	/* R40: shared volumes may be used until this value of clock_us(). */

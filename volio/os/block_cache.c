@@ -7,12 +7,16 @@
 #include <linux/fs.h>
 #include <stdint.h>
 #include <sys/ioctl.h>
+#include <sys/quota.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 #ifndef SYS_cachestat
 #define SYS_cachestat 451 /* Older headers lack cachestat(2). */
 #endif
+
+#define UNMOUNT_TRIES 200
+#define UNMOUNT_PAUSE_US 5000
 
 struct cache_range {
 	uint64_t offset, length; /* length 0: to the end */
@@ -61,4 +65,39 @@ int block_cache_purge(const char *path)
 
 	close(fd);
 	return error;
+}
+
+int block_cache_protect(const char *path, bool is_read_only)
+{
+	const bool is_dirty = !is_read_only && block_cache_inspect(path) == -ESTALE;
+	const int flag = is_read_only;
+	int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+
+	if (fd < 0) {
+		return open_failure();
+	}
+
+	const bool is_done =
+		(is_read_only || ioctl(fd, BLKFLSBUF, 0) == 0) && ioctl(fd, BLKROSET, &flag) == 0;
+	const int error = is_done ? 0 : -errno;
+
+	close(fd);
+	return error == 0 && is_dirty ? -ESTALE : error;
+}
+
+/* An unmount takes the mount away a moment before it locks the file system, for which quotactl()
+ * waits. */
+int block_cache_await_unmount(const char *path)
+{
+	uint32_t format = 0;
+
+	for (int i = 0; i < UNMOUNT_TRIES; i++) {
+		if (quotactl((int)QCMD((unsigned int)Q_GETFMT, USRQUOTA), path, 0,
+			     (char *)&format) != 0 &&
+		    (errno == ENODEV || errno == ENOENT)) {
+			return 0;
+		}
+		usleep(UNMOUNT_PAUSE_US);
+	}
+	return -EBUSY;
 }

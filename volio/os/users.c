@@ -171,7 +171,8 @@ void users_each_mount(void (*fn)(void *ctx, const struct mounts_entry *mount), v
 static bool users_passes_by(const char *command)
 {
 	return strcmp(command, "(udev-worker)") == 0 || strcmp(command, "systemd-udevd") == 0 ||
-	       strcmp(command, LOOP_HELPER_NAME) == 0 || strcmp(command, UBLK_HELPER_NAME) == 0;
+	       strcmp(command, LOOP_HELPER_NAME) == 0 || strcmp(command, UBLK_HELPER_NAME) == 0 ||
+	       strcmp(command, OPEN_HELPER_NAME) == 0;
 }
 
 /*
@@ -287,15 +288,35 @@ static void users_loops(struct users *users)
 	globfree(&found);
 }
 
+static bool users_are_found(const struct users *users)
+{
+	for (size_t i = 0; i < users->count; i++) {
+		if (users->user[i].who[0] == '\0') {
+			return false;
+		}
+	}
+	return true;
+}
+
 static void users_search(struct user *user, size_t count, const char *file)
 {
 	struct users users = { .user = user, .count = count, .file = file };
 	const struct dirent *entry;
 
 	for (size_t i = 0; i < count; i++) {
+		struct users one = { .user = &user[i], .count = 1 };
+		char process[16];
+
+		snprintf(process, sizeof(process), "%d", (int)user[i].pid);
 		user[i].pid = 0;
 		user[i].who[0] = '\0';
 		users_holders(&user[i]);
+		if (strcmp(process, "0") != 0) {
+			users_files(&one, process);
+		}
+	}
+	if (users_are_found(&users)) {
+		return;
 	}
 	if (file == NULL) {
 		users_loops(&users);
@@ -304,7 +325,7 @@ static void users_search(struct user *user, size_t count, const char *file)
 
 	DIR *folder = opendir("/proc");
 
-	while (folder != NULL && (entry = readdir(folder)) != NULL) {
+	while (folder != NULL && !users_are_found(&users) && (entry = readdir(folder)) != NULL) {
 		if (entry->d_name[0] >= '1' && entry->d_name[0] <= '9' &&
 		    atoi(entry->d_name) != getpid()) {
 			users_mounts(&users, entry->d_name);

@@ -14,6 +14,7 @@
 
 #define LOOP_HELPER_NAME "vxiod-loop" /* argv[0], and what ps shows */
 #define UBLK_HELPER_NAME "vxiod-ublk"
+#define OPEN_HELPER_NAME "vxiod-open"
 
 #define USERS_WHO_MAX 128
 
@@ -24,7 +25,7 @@ struct user {
 				  */
 };
 
-/* Finds one user of each device, but this process. */
+/* Finds one user of each device, but this process. It first tries the pid that a user has. */
 void users_find(struct user *user, size_t count);
 /* Finds a mount of user->device (0: none) or of a loop device on file, or another block device on top of the former. */
 void users_find_mount(struct user *user, const char *file);

@@ -8,8 +8,10 @@
 
 #include "base/id.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "volio/link/cluster.h"
 #include "volio/volume/volume.h"
 
 #define LEASE_TRIES 20
@@ -37,6 +39,17 @@ static void lease_cache_step(struct volume *volume, enum front_cache_step step,
 	gather_end(gather, 0, NULL);
 }
 
+static void lease_tell_fronts(const struct volume *volume)
+{
+	const struct iod *iod = volume->group->iod;
+
+	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
+		if (volume->device[id] != NULL && iod->front_table[id]->follow_holder != NULL) {
+			iod->front_table[id]->follow_holder(volume->device[id]);
+		}
+	}
+}
+
 /* ---- V101: opens, and users without the lease ---- */
 
 /* The event loop may serve a request or a message before the report of an earlier open. */
@@ -56,6 +69,7 @@ static void lease_on_want_sent(struct lane_call *call)
 	struct volume *volume = VOLUME_OF(want_call, call);
 
 	volume->lease.want_is_sent = false;
+	lease_tell_fronts(volume);
 	volume_busy_end(volume);
 }
 
@@ -146,9 +160,10 @@ void block_lease_closed(struct volume *volume)
 	}
 }
 
+/* A device that is made read-only is purged before it becomes writable again (V231). */
 static void lease_suspect(struct volume *volume)
 {
-	volume->lease.is_suspect = true;
+	volume->lease.is_suspect = !holder_is_other(volume);
 	block_lease_closed(volume);
 }
 
@@ -221,12 +236,14 @@ static void lease_decide(struct volume *volume, int error)
 	}
 	if (error != 0) {
 		lease_suspect(volume);
+		holder_set_found(volume, VX__USE_KIND__USE_NONE, "");
 	}
 	if (granted && lease->remote_count > 0) {
 		lease_check_begin(volume);
 	} else {
 		lease_reply_all(volume);
 	}
+	lease_tell_fronts(volume);
 	volume_busy_end(volume);
 }
 
@@ -276,13 +293,20 @@ static void lease_on_inspected(struct gather *gather)
 }
 
 /* No other node has the volume, and none gets it before this node has decided. */
-static void lease_on_granted(struct volume *volume)
+static void lease_on_granted(void *ctx)
 {
+	struct volume *volume = ctx;
 	struct block_lease *lease = &volume->lease;
 
+	loop_timer_cancel(&lease->timer);
+	lease->awaits_device = false;
 	lease_collect_opens(volume);
 
-	bool is_fresh = (lease->is_opened || lease->search.may_ask) && !lease->is_suspect;
+	/* A node of protocol 27 announces no use, so the device may have stayed writable. */
+	const bool was_guarded =
+		cluster_view(volume->group->iod->cluster)->protocol > 27 && !LIFE_MUTANT(V101_KEEP);
+	const bool is_fresh =
+		(was_guarded || lease->is_opened || lease->search.may_ask) && !lease->is_suspect;
 
 	if (is_fresh || !volume->conf->exclusive) {
 		lease_decide(volume, 0);
@@ -309,6 +333,11 @@ static void lease_on_opened(struct opening *opening, int error, const char *reas
 			       1 + id_make_u64() % LEASE_PAUSE_MS, lease_ask, volume);
 	} else if (error != 0) {
 		lease_decide(volume, -EIO);
+	} else if (holder_device_is_changing(volume) && !LIFE_MUTANT(V234_READ)) {
+		lease->state = LEASE_INSPECTING; /* Other nodes wait for the decision. */
+		lease->awaits_device = true;
+		loop_timer_set(volume->group->iod->loop, &lease->timer, VX_CACHE_INSPECT_MS,
+			       lease_on_granted, volume);
 	} else {
 		lease_on_granted(volume);
 	}
@@ -341,10 +370,64 @@ static void lease_on_wanted(struct mail *mail)
 	lease->is_wanted = true;
 	if (volume->leaving || lease->state == LEASE_PURGING) {
 		lease_answer(volume, -EIO);
+	} else if (!volume->conf->exclusive) {
+		block_lease_follow(volume);
 	} else if (lease->state == LEASE_NONE) {
+		block_lease_end_look(volume);
 		lease_ask_begin(volume);
 	} else if (!lease->yield_is_sent) { /* The purge has ended. */
 		lease_answer(volume, 0);
+	}
+}
+
+/* ---- V232: opens that wait, and requests that wait for an unmount ---- */
+
+static void lease_on_inquired(struct opening *opening, int error, const char *reason)
+{
+	(void)error, (void)reason;
+	lease_tell_fronts(VOLUME_OF(inquiry, opening));
+}
+
+void block_lease_ask_for_open(struct volume *volume)
+{
+	struct block_lease *lease = &volume->lease;
+
+	if (!volume->group->shared || !cluster_all_hear(volume->group->iod->cluster)) {
+		return;
+	}
+	if (volume->conf->exclusive) {
+		block_lease_opened(volume);
+	} else if (holder_is_other(volume) && lease->inquiry.volume == NULL) {
+		lease->inquiry = (struct opening){ .how = "block",
+						   .lease = true,
+						   .done = lease_on_inquired };
+		volume_open(volume, &lease->inquiry);
+	}
+}
+
+bool block_lease_is_asking(const struct volume *volume)
+{
+	const struct block_lease *lease = &volume->lease;
+
+	return lease->inquiry.volume != NULL || lease->want_is_sent ||
+	       (lease->state != LEASE_NONE && lease->state != LEASE_HELD);
+}
+
+void block_lease_follow(struct volume *volume)
+{
+	struct block_lease *lease = &volume->lease;
+	const bool is_idle = lease->state == LEASE_NONE || lease->state == LEASE_HELD;
+
+	if (lease->is_wanted && is_idle && !volume->conf->exclusive && !holder_is_ending(volume)) {
+		lease_answer(volume, volume->leaving ? -EIO : 0);
+	}
+	if (volume->holder.is_protected) {
+		lease->is_suspect = false;
+	}
+	lease_tell_fronts(volume);
+	if (lease->awaits_device && !holder_device_is_changing(volume)) {
+		loop_timer_set(volume->group->iod->loop, &lease->timer, 0, lease_on_granted,
+			       volume);
 	}
 }
 
@@ -367,6 +450,9 @@ static void lease_check_end(struct volume *volume, enum block_lease_state state)
 
 	lease->state = state;
 	lease->is_opened = lease->is_opened && state == LEASE_NONE;
+	if (state == LEASE_NONE) {
+		holder_set_found(volume, VX__USE_KIND__USE_NONE, "");
+	}
 	lease_reply_all(volume);
 	if (lease->is_wanted && volume->leaving) {
 		lease_answer(volume, -EIO);
@@ -375,6 +461,7 @@ static void lease_check_end(struct volume *volume, enum block_lease_state state)
 	} else if (lease->is_opened) {
 		lease_want(volume);
 	}
+	lease_tell_fronts(volume);
 	volume_busy_end(volume);
 }
 
@@ -407,6 +494,11 @@ static void lease_on_checked(struct gather *gather)
 
 	if (gather->error != 0 || volume->leaving ||
 	    opens_text_of(&volume->group->iod->opens, volume, users, sizeof(users)) > 0) {
+		if (opens_block_user(&volume->group->iod->opens, volume) != NULL) {
+			holder_set_found(
+				volume, VX__USE_KIND__USE_HELD,
+				opens_block_user(&volume->group->iod->opens, volume)->command);
+		}
 		lease_check_end(volume, LEASE_HELD);
 		return;
 	}
@@ -444,17 +536,90 @@ static void lease_check_begin(struct volume *volume)
 	lease_check(volume);
 }
 
+/* ---- the look before a reply ---- */
+
+/* V101: pages that a program has written here come first, so this node asks for the lease. */
+static void look_reply(struct volume *volume, bool is_dirty)
+{
+	struct block_lease *lease = &volume->lease;
+
+	if (lease->remote_count == 0 || (volume->conf->exclusive && lease->state != LEASE_NONE)) {
+		return;
+	}
+	if (is_dirty) {
+		holder_set_found(volume, VX__USE_KIND__USE_HELD, "it has cached writes");
+		lease_want(volume);
+	}
+	lease->look.is_dirty = is_dirty;
+	lease_reply_all(volume);
+	lease->look.is_dirty = false;
+}
+
+void block_lease_end_look(struct volume *volume)
+{
+	if (volume->lease.look.is_running) {
+		look_reply(volume, volume->conf->exclusive && volume->vio->lease.write_waits);
+	}
+}
+
+static void look_begin(struct volume *volume);
+
+static void look_on_done(struct gather *gather)
+{
+	struct volume *volume = VOLUME_OF(look.gather, gather);
+
+	volume->lease.look.is_running = false;
+	if (volume->lease.look.is_outdated && !volume->leaving) {
+		look_begin(volume);
+	} else {
+		look_reply(volume, gather->error == -ESTALE && !holder_is_other(volume));
+	}
+	volume_busy_end(volume);
+}
+
+static void look_begin(struct volume *volume)
+{
+	struct block_lease *lease = &volume->lease;
+
+	lease->look.is_outdated = lease->look.is_running;
+	if (lease->look.is_running) {
+		return;
+	}
+	lease->look.is_running = true;
+	volume_busy_begin(volume);
+	if (volume->conf->exclusive) {
+		lease_cache_step(volume, FRONT_CACHE_DIRTY, &lease->look.gather, look_on_done);
+		return;
+	}
+	gather_begin(&lease->look.gather, look_on_done, NULL);
+	holder_find_mounts(volume, &lease->look.gather);
+}
+
+/* A program that has a device node of its own writes to the cache unnoticed. */
+static bool look_is_needed(const struct volume *volume)
+{
+	if (!volume->conf->exclusive) {
+		return volume->holder.found == VX__USE_KIND__USE_HELD;
+	}
+	return volume->lease.state == LEASE_NONE && volume->exclusive.state == EXCLUSIVE_IDLE &&
+	       volume->block_opens > 0 && !volume->lease.is_suspect && !holder_is_other(volume) &&
+	       !volume->holder.is_protected && !LIFE_MUTANT(V101_DIRTY);
+}
+
 bool block_lease_defers(struct volume *volume, uint32_t nodeid, uint64_t serial)
 {
 	struct block_lease *lease = &volume->lease;
 	const struct remote_open remote = { nodeid, serial };
+	const bool is_held = volume->conf->exclusive && block_lease_is_held(volume);
 
-	if (!block_lease_is_held(volume) || volume->leaving ||
-	    opens_has_of(&volume->group->iod->opens, volume)) {
+	if (volume->leaving || !(is_held || look_is_needed(volume)) ||
+	    (volume->conf->exclusive && opens_has_of(&volume->group->iod->opens, volume))) {
 		return false;
 	}
 	PROTO_ADD(lease->remote, lease->remote_count, remote);
-	if (lease->state == LEASE_HELD) {
+	if (!is_held) {
+		look_begin(volume);
+	} else if (lease->state == LEASE_HELD) {
 		lease_check_begin(volume);
 	}
 	return true;

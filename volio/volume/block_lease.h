@@ -55,9 +55,10 @@ struct block_lease {
 	/* V101 */
 	struct lane_call want_call;
 	bool want_is_sent, yield_is_sent;
-	bool is_wanted;	 /* the I/O thread waits for an answer */
-	bool is_opened;	 /* an open was reported since the last answer */
-	bool is_suspect; /* the device was in use while another node may have had the volume */
+	bool is_wanted;	    /* the I/O thread waits for an answer */
+	bool awaits_device; /* V234: it is granted, but the device is still read-only */
+	bool is_opened;	    /* an open was reported since the last answer */
+	bool is_suspect;    /* the device was in use while another node may have had the volume */
 	struct {
 		struct gather gather;
 		struct loop_timer timer;
@@ -66,6 +67,13 @@ struct block_lease {
 		bool may_ask;	  /* a user that it finds counts as a reported open */
 		uint32_t tries;
 	} search; /* looks for users while this node has no lease */
+	struct {
+		struct gather gather;
+		bool is_running, is_outdated;
+		bool is_dirty; /* only during the replies */
+	} look;		       /* without the lease, at the cache or the mounts, before a reply */
+
+	struct opening inquiry; /* V232: asks the holder of a volume that is not exclusive */
 };
 
 void block_lease_init(struct volume *volume);
@@ -81,6 +89,14 @@ void block_lease_opened(struct volume *volume);
 void block_lease_closed(struct volume *volume);
 /* V101: this node tells another one that it does not have the volume. */
 void block_lease_passed(struct volume *volume);
+
+/* V232: an open of the block device waits for as long as block_lease_is_asking(). */
+void block_lease_ask_for_open(struct volume *volume);
+bool block_lease_is_asking(const struct volume *volume);
+/* The holder has changed, or the device has followed it. */
+void block_lease_follow(struct volume *volume);
+/* This node is about to ask, so it replies to those that have asked before. */
+void block_lease_end_look(struct volume *volume);
 
 /* Returns true if the volume is this node's because of its block device. */
 bool block_lease_is_held(const struct volume *volume);

@@ -78,6 +78,7 @@ void devices_update(struct volume *volume)
 	volume->vio->read_only =
 		activation == VX__ACTIVATION__ACT_SR || activation == VX__ACTIVATION__ACT_RO;
 	block_lease_require(volume, volume->conf->exclusive && volume->group->shared);
+	holder_follow(volume);
 	permissions_update(volume);
 	devices_follow_name(volume);
 	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
@@ -95,6 +96,9 @@ void devices_update(struct volume *volume)
 	if (!wanted) {
 		openings_end(volume, -ENODEV, "");
 		opens_drop_hold(&iod->opens, volume);
+	}
+	if (volume->holder.told != VX__USE_KIND__USE_NONE) {
+		holders_poke(iod);
 	}
 }
 

@@ -34,6 +34,7 @@ enum front_cache_step {
 	 * being written, and with -ENOSYS if the kernel does not tell.
 	 */
 	FRONT_CACHE_INSPECT,
+	FRONT_CACHE_DIRTY, /* the same, without the search for a user */
 	FRONT_CACHE_PURGE, /* writes the dirty pages back, and drops all pages */
 };
 
@@ -75,6 +76,12 @@ struct front_ops {
 	void (*report_opens)(void *device);
 	/* This node may use the device again, after other nodes may have written (V68). May be NULL. */
 	void (*leased)(void *device);
+	/* Searches the mounts now, for holder_set_found() (V232). A part of gather. May be NULL. */
+	void (*find_mounts)(void *device, struct gather *gather);
+	/* holder_is_other() or block_lease_is_asking() may have changed (V231). May be NULL. */
+	void (*follow_holder)(void *device);
+	/* Returns true until the device's read-only flag has followed. May be NULL. */
+	bool (*is_changing)(const void *device);
 	/* The number of a block device; 0: it has none at present. NULL for the other front ends. */
 	dev_t (*device_number)(const void *device);
 	/* The length in bytes that a block device shows, which may lag behind its volume's. NULL for the others. */

@@ -96,8 +96,10 @@ static bool opening_must_ask(const struct volume *volume)
 {
 	const struct iod *iod = volume->group->iod;
 
-	return volume->conf->exclusive && volume->group->shared &&
-	       !opens_has_of(&iod->opens, volume) && volume->lease.state != LEASE_HELD;
+	if (!volume->conf->exclusive) { /* V232: the holder may just have unmounted it */
+		return holder_is_other(volume) && cluster_all_hear(iod->cluster) && !LIFE_MUTANT(V232_ASK);
+	}
+	return volume->group->shared && !opens_has_of(&iod->opens, volume) && volume->lease.state != LEASE_HELD;
 }
 
 static void opening_ask(struct volume *volume)
@@ -107,6 +109,7 @@ static void opening_ask(struct volume *volume)
 	Vx__Claim claim = VX__CLAIM__INIT;
 	Vx__IodMsg msg = VX__IOD_MSG__INIT;
 
+	block_lease_end_look(volume);
 	exclusive_ask(&volume->exclusive, ++iod->claims, cluster_members(volume->group, member));
 	claim.dgid = volume->group->dgid;
 	claim.vol_rid = volume->conf->rid;
@@ -196,7 +199,7 @@ void opening_reply(struct iod *iod, const char *dgid, uint64_t vol_rid, uint32_t
 
 	volume = volume != NULL ? volume : iod_volume_leaving(iod, dgid, vol_rid);
 	if (volume != NULL) {
-		bool open = opens_has_of(&iod->opens, volume) || block_lease_is_held(volume);
+		bool open = opens_has_of(&iod->opens, volume) || block_lease_is_held(volume) || volume->lease.look.is_dirty;
 		bool named = open && opens_text_of(&iod->opens, volume, taken, sizeof(taken)) > 0;
 
 		if (!named && exclusive_is_taken(&volume->exclusive, open)) {
@@ -206,6 +209,9 @@ void opening_reply(struct iod *iod, const char *dgid, uint64_t vol_rid, uint32_t
 		if (taken[0] == '\0') {
 			block_lease_passed(volume);
 		}
+		volume->holder.is_asked = !cluster_is_self(iod->cluster, nodeid);
+		holders_announce(iod);
+		volume->holder.is_asked = false;
 	}
 	answer.dgid = (char *)(uintptr_t)dgid;
 	answer.vol_rid = vol_rid;
@@ -233,9 +239,10 @@ void opening_on_claim(struct iod *iod, uint32_t from, const Vx__Claim *claim)
 void opening_on_answer(struct iod *iod, uint32_t from, const Vx__ClaimAnswer *answer)
 {
 	struct volume *volume = iod_volume(iod, answer->dgid, answer->vol_rid);
-	bool taken = answer->taken[0] != '\0';
+	bool taken = answer->taken[0] != '\0' && volume != NULL && volume->conf->exclusive;
 	char reason[VX_REASON_MAX];
 
+	holders_hear(iod, from, answer);
 	if (volume == NULL || !cluster_is_self(iod->cluster, answer->nodeid)) {
 		return;
 	}

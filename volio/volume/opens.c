@@ -107,6 +107,11 @@ bool opens_has(const struct opens *opens, const struct open_entry *entry)
 	return false;
 }
 
+bool opens_is_of_block(const struct open_entry *entry)
+{
+	return entry->how == opens_block;
+}
+
 bool opens_has_of(const struct opens *opens, const struct volume *volume)
 {
 	const struct open_entry *entry;

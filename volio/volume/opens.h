@@ -19,7 +19,7 @@ struct volume;
 
 struct open_entry {
 	LIST_ENTRY(open_entry) link;
-	struct volume *volume; /* NULL: the volume is gone, its holder is not yet */
+	struct volume *volume; /* NULL: the volume is gone, its holder is not yet; or it is a probe (V233) */
 	pid_t pid;
 	char command[USERS_WHO_MAX]; /* of /proc/PID/comm when it was opened; "": nobody (V47) */
 	const char *how;   /* "fuse", "nbd", "block" */
@@ -53,6 +53,7 @@ void opens_remove(struct opens *opens, struct open_entry *entry);
 void opens_remove_all(struct opens *opens, const struct volume *volume, const char *how);
 /* Is it one of them? Handles come back from outside. */
 bool opens_has(const struct opens *opens, const struct open_entry *entry);
+bool opens_is_of_block(const struct open_entry *entry);
 /* The entry of its block device does not count here. */
 bool opens_has_of(const struct opens *opens, const struct volume *volume);
 /* V47: who uses the block devices of that volume; who "": nobody, and it counts as not open. */

@@ -285,6 +285,7 @@ int volume_create(struct iod_group *group, struct volconf *conf, uint32_t holds,
 	volume->vio->unsaved_mail.mail.fn = saver_on_unsaved;
 	volume->vio->deferral = group->iod->volume_ops->deferral;
 	block_lease_init(volume);
+	holder_init(volume);
 	volume->vio->is_shared = group->shared;
 	volume->vio->limits = group->iod->limits;
 	volume->vio->outage_ms = group->iod->outage_wait_s * 1000;
@@ -419,6 +420,7 @@ void volume_remove(struct volume *volume, bool clean, int error, struct gather *
 	volume->leaves_clean = clean;
 	loop_timer_cancel(&volume->saver.timer);
 	openings_end(volume, -ENODEV, "");
+	holder_follow(volume);
 	volume_ops(volume)->removing(volume);
 	gather_add(gather);
 	*end = (struct volume_end){ .volume = volume,

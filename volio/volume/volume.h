@@ -15,6 +15,7 @@
 
 #include "volio/volume/block_lease.h"
 #include "volio/volume/exclusive.h"
+#include "volio/volume/holder.h"
 #include "volio/volume/front.h"
 #include "base/gather.h"
 #include "volio/volume/iod.h"
@@ -101,6 +102,7 @@ struct volume {
 	bool renaming;			   /* V88: its new devices wait until the old ones are gone */
 	struct permissions permissions;
 	struct block_lease lease;
+	struct holder holder;
 	uint32_t block_opens; /* its entries in opens that are of a block device */
 	uint64_t refusal_logged_ms; /* of an open (V46) */
 	struct opening_list openings; /* that wait */

@@ -131,10 +131,11 @@ wait_for 40 "all is well" says b 0 ^OK
 
 # ---- a file system for one host ----
 V=/dev/vx/dsk/data/files
-check "ext4 is mounted on a" on a sh -ec "vxassist -g data make files 8m d3; mkfs.ext4 -q $V; mount $V /mnt"
+check "a volume gets ext4" on a sh -ec "vxassist -g data make files 8m d3; mkfs.ext4 -q $V"
+wait_for 20 "b mounts it read-only, in a mount namespace of its own" on b unshare -m sh -ec \
+	"mount -r $V /mnt; setsid -f sleep 600 </dev/null >/dev/null 2>&1"
 check "one mount is no problem" says b 0 ^OK
-wait_for 20 "b mounts it too, in a mount namespace of its own" on b unshare -m sh -ec \
-	"mount $V /mnt; setsid -f sleep 600 </dev/null >/dev/null 2>&1"
+check "a mounts it too, writable" on a mount $V /mnt
 for node in a b; do
 	check "$node calls that critical" says $node 2 '^CRITICAL: The ext4 file system of volume data/files .* on [ab] \(/mnt\) and on'
 done

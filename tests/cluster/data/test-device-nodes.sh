@@ -112,7 +112,7 @@ check "... and its log names the holder" daemon_logged b vxiod "node a: $GROUP/o
 check "the mount by the name in blk fails" mount_is_refused c "$BLK/one"
 check "a write to the device fails" not on b dd if=/dev/zero of="$DSK/one" bs=4k count=1 oflag=direct
 check "the file is refused" fails_with busy b dd if="$RDSK/one" of=/dev/null count=1
-check "a probe is not" on b dd if="$RDSK/one" of=/dev/null count=1 iflag=nonblock
+check "a probe is not" on b dd if="$RDSK/one" of=/dev/null count=1 bs=4k iflag=direct,nonblock
 check "node a unmounts lazily, with a file open" on a sh -c 'sleep 600 </mnt/file >/dev/null 2>&1 & echo $! >/run/holder; sleep 0.2; umount -l /mnt'
 check "that still keeps b out" mount_is_refused b "$DSK/one"
 check "the file is closed" on a sh -c 'kill "$(cat /run/holder)"'

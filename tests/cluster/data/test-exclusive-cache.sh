@@ -35,22 +35,17 @@ holds() {
 	[ "$(on a dd if="$RAW" bs=3 count=1 status=none | tee /dev/stderr)" = "$1" ]
 }
 
-refusals() {
-	on b grep -c 'an open is refused' /var/log/vxha/vxiod.log || true
+b_is_read_only() {
+	[ "$(on b sh -c "cat /sys/dev/block/\$(stat -c %Hr:%Lr $V)/ro")" = 1 ]
 }
 
-# vxiod logs one refusal in a second, so b opens the device until it has logged another.
-b_was_refused_since() {
-	on b sh -c ": <$V" && [ "$(refusals)" -gt "$1" ]
-}
-
+# A mapping is no user, and the read-only flag does not stop its writes.
 late_write() {	# late_write HOW PATH [LAST-CODE]
-	local before
-
-	check "a holds the volume" on a vxvol -g data hold vol1
-	before=$(refusals)
-	check "b writes into its cache, $1" user_begin "$2" "$(cached OLD)"
-	[ "$2" = /tmp/own ] || wait_for 10 "... and is refused" b_was_refused_since "$before"
+	check "b maps the device, $1" user_begin /dev/null "exec python3 /tmp/map.py $2 write"
+	wait_for 10 "a holds the volume" on a vxvol -g data hold vol1
+	wait_for 10 "... and the device of b becomes read-only" b_is_read_only
+	check "... so a buffered write fails there" not on b sh -c "exec 3<>$2 && $(cached OLD)"
+	check "b writes through its mapping" on b sh -c 'kill -USR1 "$(cat /tmp/ready)"'
 	check "a writes" a_writes NEW
 	check "a lets go" on a vxvol -g data release vol1
 	check "b closes the device" user_end "${3:-}"
@@ -65,6 +60,32 @@ check "an exclusive volume is made" on a sh -ec "vxdisk setup d1 privlen=1m; vxd
 wait_for 20 "b has its device" on b test -b "$V" -a -b /dev/vx/dsk/data/plain
 check "b gets a node that vxiod does not know" on b sh -c "mknod /tmp/own b \$(stat -c '0x%t 0x%T' $V)"
 
+# A mapping keeps the device open, and its pages in the cache, without a descriptor.
+on b sh -c 'cat >/tmp/map.py' <<'END'
+import ctypes, os, signal, sys
+libc = ctypes.CDLL(None)
+libc.mmap.restype = ctypes.c_void_p
+writes = len(sys.argv) > 2
+os.close(3)
+fd = os.open(sys.argv[1], os.O_RDWR if writes else os.O_RDONLY)
+page = libc.mmap(None, ctypes.c_size_t(4096), 3 if writes else 1, 1, fd, ctypes.c_long(0))
+os.read(fd, 4096)
+os.close(fd)
+
+
+def write(*_):
+    if os.fork() == 0:  # The write may end with SIGBUS.
+        ctypes.memmove(page, b"OLD", 3)
+        os._exit(0)
+    os.wait()
+
+
+signal.signal(signal.SIGUSR1, write)
+with open("/tmp/pid", "w") as file:
+    print(os.getpid(), file=file)
+os.rename("/tmp/pid", "/tmp/ready")
+os.system(open("/tmp/end").read())
+END
 late_write "by the volume's node" "$V"
 late_write "and will open the device again" "$V" "dd if=$V of=/dev/null bs=4096 skip=9 count=1 iflag=direct"
 late_write "by its own node" /tmp/own
@@ -79,18 +100,6 @@ wait_for 10 "that keeps a out" fails_with busy a dd if="$RAW" of=/dev/null count
 check "b closes the device" user_end
 check "its write has landed" holds OWN
 
-# A mapping keeps the device open, and its pages in the cache, without a descriptor.
-on b sh -c 'cat >/tmp/map.py' <<'END'
-import ctypes, os, sys
-libc = ctypes.CDLL(None)
-libc.mmap.restype = ctypes.c_void_p
-fd = os.open(sys.argv[1], os.O_RDONLY)
-libc.mmap(None, ctypes.c_size_t(4096), 1, 1, fd, ctypes.c_long(0))
-os.read(fd, 4096)
-os.close(fd)
-open("/tmp/ready", "w").close()
-os.system(open("/tmp/end").read())
-END
 check "b reads, and keeps only a mapping" user_begin /dev/null "exec python3 /tmp/map.py $V"
 check "a takes the volume, and writes" a_writes TWO
 check "b reads again" user_end "head -c 3 $V"

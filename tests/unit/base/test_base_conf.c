@@ -209,7 +209,8 @@ START_LOOP_TEST(wide_encodings_are_refused, 0, VX_COUNT_OF(encodings))
 	iconv_close(converter);
 	length = (size_t)(out - wide);
 	ck_assert_int_eq(read_bytes(wide, length, &conf), -EILSEQ);
-	ck_assert_ptr_nonnull(strstr(reason, "UTF-16 or UTF-32; save it as UTF-8, or convert it with iconv"));
+	ck_assert_ptr_nonnull(
+		strstr(reason, "UTF-16 or UTF-32; save it as UTF-8, or convert it with iconv"));
 }
 END_TEST
 

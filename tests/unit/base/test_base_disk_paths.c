@@ -111,7 +111,8 @@ static const struct {
 	{ MAP, 0 }, { ISCSI("4"), 12 }, { ISCSI("0"), 35 }, { FC("5"), 5 }, { FC("off"), 600 },
 };
 
-START_LOOP_TEST(the_slowest_path_gives_the_time_of_a_failover, 0, sizeof(failovers) / sizeof(failovers[0]))
+START_LOOP_TEST(the_slowest_path_gives_the_time_of_a_failover, 0,
+		sizeof(failovers) / sizeof(failovers[0]))
 {
 	fake_sys_make(failovers[_i].tree);
 	ck_assert_uint_eq(disk_paths_count("/dev/dm-0").failover_s, failovers[_i].seconds);

@@ -443,10 +443,22 @@ START_TEST(an_open_gets_the_lease_at_once)
 }
 END_TEST
 
-/* The pages date from an open that was refused, or from one that was not reported. */
+START_TEST(the_pages_of_an_unreported_open_stay)
+{
+	cache_open(-ESTALE);
+	lease_ask("");
+	ck_assert_ptr_null(cache.purge);
+	hand_end_disk(-1, 0);
+	ck_assert_int_eq(read_result, 0);
+	cache_close();
+}
+END_TEST
+
+/* The pages date from an open that was refused, or from an unreported one beside a node that announces no use. */
 START_LOOP_TEST(suspect_pages_reach_no_disk, 0, 2)
 {
 	cache_open(-ESTALE);
+	world.view.protocol = _i == 0 ? VX_PROTOCOL_MAX : 27;
 	if (_i == 0) {
 		open_ask("data/v: mounted at /mnt");
 		block_lease_opened(world.volume);
@@ -469,6 +481,7 @@ END_TEST
 START_LOOP_TEST(an_older_kernel_purges_before_a_write, 0, 2)
 {
 	cache_open(-ENOSYS);
+	world.view.protocol = 27;
 	world.volume->vio->lease.write_waits = _i == 1;
 	lease_ask("");
 	ck_assert_int_eq(cache.purge != NULL, _i == 1);

@@ -184,10 +184,16 @@ START_TEST(a_full_cache_grows_and_then_loses_its_oldest_snapshot)
 	sample_do(s, "vxsnap -g data make source=v/newvol=x/cache=pool");
 	cache_report_full();
 	ck_assert_uint_eq(sample_vol(s, "cv")->len, CACHE_SECTORS + CACHE_SECTORS / 5);
+	for (int i = 0; i < 5; i++) {
+		cache_report_full();
+	}
+	ck_assert_uint_gt(sample_vol(s, "cv")->len, (uint64_t)2 * CACHE_SECTORS);
+	ck_assert(is_valid("so"));
+	sample_vol(s, "cv")->store->max_len = (uint64_t)4 * CACHE_SECTORS;
 	for (int i = 0; i < 10 && is_valid("so"); i++) {
 		cache_report_full();
 	}
-	ck_assert_uint_eq(sample_vol(s, "cv")->len, (uint64_t)2 * CACHE_SECTORS);
+	ck_assert_uint_eq(sample_vol(s, "cv")->len, (uint64_t)4 * CACHE_SECTORS);
 	ck_assert(!is_valid("so") && is_valid("x"));
 
 	sample_refuse(s, "vxsnap -g data restore v source=so", MSG_INSTANT_INVALID,

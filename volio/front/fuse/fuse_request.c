@@ -189,6 +189,8 @@ static void fuse_lseek(struct fuse_slot *slot, const struct fuse_in_header *in)
 	}
 }
 
+static void fuse_read_begin(struct fuse_slot *slot);
+
 static void fuse_ask_answered(struct mail *mail)
 {
 	struct fuse_ask *ask = (struct fuse_ask *)((char *)mail - offsetof(struct fuse_ask, mail));
@@ -197,6 +199,8 @@ static void fuse_ask_answered(struct mail *mail)
 
 	if (ask->kind == FUSE_ASK_POSITION && ask->result == 0) {
 		fuse_getattr(slot);
+	} else if (ask->kind == FUSE_ASK_COUNT && ask->result == 0) {
+		fuse_read_begin(slot);
 	} else if (ask->kind == FUSE_ASK_OPEN && ask->result == 0) {
 		if (ask->file != NULL) {
 			fuse_files_add(&slot->server->files, ask->file);
@@ -223,7 +227,7 @@ void fuse_answer(struct fuse_ask *ask)
 
 static bool fuse_is_look(uint32_t flags)
 {
-	return (flags & O_ACCMODE) == O_RDONLY && (flags & O_NONBLOCK) != 0;
+	return (flags & O_ACCMODE) == O_RDONLY && (flags & (O_NONBLOCK | O_DIRECT)) == (O_NONBLOCK | O_DIRECT);
 }
 
 static void fuse_open(struct fuse_slot *slot, const struct fuse_in_header *in)
@@ -322,6 +326,11 @@ static void fuse_submit(struct fuse_slot *slot, enum io_kind kind, uint64_t offs
 	io_submit(request);
 }
 
+static void fuse_read_begin(struct fuse_slot *slot)
+{
+	fuse_submit(slot, IO_READ, slot->start, slot->end - slot->start, fuse_read_done);
+}
+
 static void fuse_read(struct fuse_slot *slot, const struct fuse_in_header *in)
 {
 	struct fuse_read_in args;
@@ -336,10 +345,15 @@ static void fuse_read(struct fuse_slot *slot, const struct fuse_in_header *in)
 		return;
 	}
 	slot->request->of_block_device = (args.fh & FUSE_HANDLE_OF_LOOP) != 0;
-	slot->request->fail_fast = fuse_is_look(args.flags);
-	fuse_submit(slot, IO_READ, args.offset,
-		    args.size < length - args.offset ? args.size : length - args.offset,
-		    fuse_read_done);
+	slot->start = args.offset;
+	slot->end = args.size < length - args.offset ? args.offset + args.size : length;
+	if ((args.fh & FUSE_HANDLE_OF_PROBE) != 0 && slot->end > VX_BLOCK) {
+		slot->ask.handle = args.fh;
+		fuse_ask_main(slot, FUSE_ASK_COUNT);
+		return;
+	}
+	slot->request->fail_fast = (args.fh & FUSE_HANDLE_OF_PROBE) != 0;
+	fuse_read_begin(slot);
 }
 
 /* V9: the kernel cuts a write of whole blocks anywhere, but only its last piece can be so short. */
@@ -509,11 +523,12 @@ static void fuse_fallocate(struct fuse_slot *slot, const struct fuse_in_header *
 static void fuse_fsync(struct fuse_slot *slot, const struct fuse_in_header *in)
 {
 	struct fuse_fsync_in args;
+	const bool of_loop = fuse_arguments(slot, in, &args, sizeof(args)) && (args.fh & FUSE_HANDLE_OF_LOOP) != 0;
 
-	if (in->pid != 0 && in->pid == slot->server->loop_opener && fuse_arguments(slot, in, &args, sizeof(args)) &&
-	    (args.fh & FUSE_HANDLE_OF_LOOP) != 0) {
+	if (in->pid != 0 && in->pid == slot->server->loop_opener && of_loop) {
 		fuse_reply(slot, 0, NULL, 0);
 	} else {
+		slot->request->of_block_device = of_loop;
 		fuse_submit(slot, IO_FLUSH, 0, 0, fuse_flush_done);
 	}
 }

@@ -24,10 +24,12 @@ struct fuse_server;
 
 /* This bit of a file handle marks the file of the loop device of vxiod (V68). */
 #define FUSE_HANDLE_OF_LOOP UINT64_C(1)
+#define FUSE_HANDLE_OF_PROBE UINT64_C(2) /* and this one a probe (V233) */
 
 enum fuse_ask_kind {
 	FUSE_ASK_OPEN,
 	FUSE_ASK_RELEASE,  /* of handle */
+	FUSE_ASK_COUNT,	   /* V233: the probe with that handle reads beyond its first block */
 	FUSE_ASK_POSITION, /* V65: has pid moved beyond apparent_size? Then the result is -ESPIPE */
 	FUSE_ASK_REFUSED,  /* V65: the request of pid ends with result, and that is to be logged */
 };
@@ -42,7 +44,7 @@ struct fuse_ask {
 	struct fuse_file *file; /* made by the main thread for an open to write, and freed at its release */
 	uint64_t apparent_size;
 	bool write;
-	bool look; /* for reading, with O_NONBLOCK */
+	bool look; /* for reading, with O_NONBLOCK and O_DIRECT */
 	pid_t pid;
 	uint64_t handle;
 	int result;

@@ -149,6 +149,11 @@ static int loop_helper_serve(struct loop_message *message)
 		return block_cache_inspect(message->loop.path);
 	case LOOP_CACHE_PURGE:
 		return block_cache_purge(message->loop.path);
+	case LOOP_PROTECT:
+	case LOOP_UNPROTECT:
+		return block_cache_protect(message->loop.path, message->verb == LOOP_PROTECT);
+	case LOOP_AWAIT_UNMOUNT:
+		return block_cache_await_unmount(message->loop.path);
 	case LOOP_RESUME_DISCARDS:
 		return loopdev_resume_discards(&message->loop, message->reason);
 	case LOOP_RESIZE:

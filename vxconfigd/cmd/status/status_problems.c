@@ -8,6 +8,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "base/device/file_systems.h"
 #include "base/errors.h"
 #include "base/text.h"
 #include "vxconfigd/cmd/check/check_rules.h"
@@ -19,7 +20,6 @@
 #define NAMED_VOLUMES_MAX 3
 #define BACKUP_OVERDUE_S (INT64_C(2) * 86400) /* as in the alert VxhaBackupOld */
 #define BACKUP_LONGEST_S (INT64_C(20) * 3600) /* as in vxha-backup@.service */
-#define CLUSTER_FILE_SYSTEMS "gfs2 ocfs2 vxfs"
 #define SHELL_SPECIAL " !\"#$&'()*;<>?[\\]`{|}"
 #define START_NODE "pcs cluster start, or crm cluster start; after a standby: pcs node unstandby"
 
@@ -633,8 +633,7 @@ static bool mounts_conflict(const struct json_object *one, const struct json_obj
 {
 	return !fact_is(one, "node", fact_text(other, "node")) &&
 	       fact_number(one, "offset_bytes") == fact_number(other, "offset_bytes") &&
-	       !text_list_has(CLUSTER_FILE_SYSTEMS, fact_text(one, "type")) &&
-	       !fact_flag(one, "read_only");
+	       !file_system_is_for_clusters(fact_text(one, "type")) && !fact_flag(one, "read_only");
 }
 
 static void judge_mounts(struct judge *judge, const struct json_object *volume)
