@@ -503,6 +503,10 @@
 	X(D59_RETRY, "the master tries again to enable a group whose pool was full") \
 	X(V116_OLD, "what the maps say of new space from before a shrink does not count") \
 	X(V116_TAIL, "the new part of the former last grain gets zeroes too") \
+	X(V251_CONTENT, "a verb whose name does not say so overwrites a known signature only with -f") \
+	X(V250_USER, "a volume that is open on any node is not shrunk") \
+	X(V252_RESTORE, "a write during a restore does not reach the snapshot") \
+	X(V253_TIE, "a repair without a majority or a checksum chooses no version") \
 	X(V174_CHOSEN, "a repair copies from the plex that the administrator has chosen") \
 	X(V174_MAJORITY, "a repair lets the majority of the plexes win") \
 	X(V175_DISCARD, "nofmr also distrusts the discards that the maps have recorded") \

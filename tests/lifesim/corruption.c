@@ -205,23 +205,51 @@ static unsigned int plexes_count(const struct model_volume *volume, uint32_t ind
 	return count;
 }
 
-/* Two sound plexes outvote the decayed one. A single one may lose, but the plexes become equal. */
+static const char *plex_name_with(const struct model_volume *volume, uint32_t index,
+				  const uint8_t *right)
+{
+	for_each_plex_of (plex, volume->records, volume->vol) {
+		const uint8_t *bytes = plex_has_all_writes(volume->vol, plex)
+					       ? copies_plex_block(volume->records, plex, index)
+					       : NULL;
+
+		if (bytes != NULL && memcmp(bytes, right, VX_BLOCK) == 0) {
+			return plex->name;
+		}
+	}
+	return "none";
+}
+
+static bool verification_run(struct host *host, const char *line)
+{
+	struct shell_job *job = shell_start(host, line);
+
+	return shell_wait(job, REPAIR_US) == 0 || strstr(job->output, "differ") != NULL;
+}
+
+/* Two sound plexes outvote the decayed one. A single one wins when the administrator names it
+ * (V253). */
 static void verification_check(struct host *host, const struct model_volume *volume, uint32_t index,
 			       const uint8_t *right)
 {
 	const unsigned int sound = plexes_count(volume, index, right, true);
-	char line[128];
+	char line[160];
 
 	snprintf(line, sizeof(line), "vxvol -g data -o all,fix verify %s", volume->vol->name);
 
-	struct shell_job *job = shell_start(host, line);
-	const bool has_run =
-		shell_wait(job, REPAIR_US) == 0 || strstr(job->output, "differ") != NULL;
+	bool has_run = verification_run(host, line);
+
+	if (has_run && sound == 1 && plexes_count(volume, index, right, false) > 0) {
+		snprintf(line, sizeof(line), "vxvol -g data -o all,fix verify %s source=%s",
+			 volume->vol->name, plex_name_with(volume, index, right));
+		has_run = verification_run(host, line) ||
+			  plexes_count(volume, index, right, true) == 0;
+	}
+
 	const uint64_t until_us = world.now_us + REPAIR_US;
 
 	while (evaluates(DECAY, has_run && sound > 0) &&
-	       plexes_count(volume, index, right, false) > 0 &&
-	       (sound > 1 || plexes_count(volume, index, right, true) > 0)) {
+	       plexes_count(volume, index, right, false) > 0) {
 		if (world.now_us > until_us) {
 			world_fail("DECAY \"%s\" does not repair block %u", line, index);
 		}

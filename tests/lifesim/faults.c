@@ -606,6 +606,19 @@ void faults_play_save(const struct step *step)
 	}
 }
 
+void faults_play_sign(const struct step *step)
+{
+	static const char magic[] = { 'X', 'F', 'S', 'B' };
+
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if (selects(step->disks, i) && step->offset <= DISK_BYTES - sizeof(magic)) {
+			write_cache_flush(&san.disk[i]);
+			memcpy(san.disk[i].bytes + step->offset, magic, sizeof(magic));
+			san.disk[i].is_used[step->offset / VX_BLOCK] = true;
+		}
+	}
+}
+
 void faults_play_lose_cache(const struct step *step)
 {
 	for (unsigned int i = 0; i < san.disk_count; i++) {

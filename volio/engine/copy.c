@@ -25,6 +25,7 @@ struct copy_piece {
 	uint32_t targets;
 	uint32_t plex; /* a comparison has come to this one */
 	bool has_source; /* ... and has data to compare it with */
+	uint32_t mismatched; /* a bit set of the blocks of which it has read two versions */
 	struct vote vote;
 };
 
@@ -230,14 +231,18 @@ static void compare_mark(struct copy_piece *piece, bool all)
 		if (all || memcmp(piece->memory + at, piece->memory + COMPARE_BYTES + at,
 				  left < VX_BLOCK ? left : VX_BLOCK) != 0) {
 			differs[at / VX_BLOCK] |= 1u << piece->plex;
-			piece->job->has_mismatch |= !all && piece->has_source;
+			piece->mismatched |= (uint32_t)(!all && piece->has_source) << (at / VX_BLOCK);
+			piece->job->has_mismatch |= piece->mismatched != 0;
 		}
 	}
 }
 
 static void compare_voted(struct vote *vote, int error)
 {
-	copy_piece_end((struct copy_piece *)vote->request, error);
+	struct copy_piece *piece = (struct copy_piece *)vote->request;
+
+	piece->job->has_tie |= vote->open != 0;
+	copy_piece_end(piece, error);
 }
 
 static void compare_vote(struct copy_piece *piece)
@@ -284,7 +289,7 @@ static void compare_end(struct copy_piece *piece)
 	const struct copy_job *job = piece->job;
 	struct copy_unit *unit = compare_unit(piece);
 
-	vote_begin(&piece->vote, request, piece->memory, job->differs + (request->start - job->offset) / VX_BLOCK);
+	vote_begin(&piece->vote, request, piece->memory, job->differs + (request->start - job->offset) / VX_BLOCK, piece->mismatched);
 	if (piece->vote.differing == 0) {
 		if (unit != NULL) {
 			uint32_t crc = crc32c(0, piece->memory, request->length);
@@ -346,7 +351,7 @@ static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 	}
 	piece->job = job;
 	piece->targets = extent->targets;
-	piece->plex = 0;
+	piece->plex = piece->mismatched = 0;
 	io_request_renew(request);
 	piece->memory = request->buffer;
 	request->vio = job->call.vio;
@@ -439,7 +444,7 @@ void copy_run(struct lane_call *call)
 	job->pieces = job->at = job->timed = 0;
 	job->timed_us = 0;
 	job->error = 0;
-	job->unreadable = job->has_mismatch = false;
+	job->unreadable = job->has_mismatch = job->has_tie = false;
 	if (vio->hold != 0 || vio->dead != 0) {
 		lane_call_end(call, -ECANCELED);
 		return;

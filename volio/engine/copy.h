@@ -58,6 +58,7 @@ struct copy_job {
 	uint32_t chosen;   /* V174: a bit for the plex whose data a vote takes; 0: the majority's */
 	bool votes;	   /* V174: differences are repaired. */
 	bool has_mismatch; /* Not all of those differences are sectors that could not be read. */
+	bool has_tie;	   /* V253: the vote has left two versions of a block. */
 	TAILQ_ENTRY(copy_job) link;
 };
 

@@ -86,7 +86,7 @@ static void vote_award(struct vote *vote, uint32_t blocks)
 	vote_write(vote->request);
 }
 
-/* ---- the majority: each plex after the source is compared with those after it ---- */
+/* ---- the majority: each plex is compared with those after it ---- */
 
 static void vote_count(struct vote *vote)
 {
@@ -152,14 +152,12 @@ static void vote_next_candidate(struct vote *vote)
 
 void vote_by_majority(struct vote *vote)
 {
-	vote->open = vote->candidate = 0;
-	for (uint32_t block = 0; block < howmany(vote->request->length, VX_BLOCK); block++) {
-		uint32_t against = (uint32_t)__builtin_popcount(vote->differs[block] & ~1U);
-
-		vote->open |= (uint32_t)(is_majority(vote, against) && !LIFE_MUTANT(V174_MAJORITY))
-			      << block;
+	vote->candidate = 0;
+	if (vote->open != 0 && !LIFE_MUTANT(V174_MAJORITY)) {
+		vote_read(vote, 0, vote->memory, vote_on_candidate);
+	} else {
+		vote->done(vote, 0);
 	}
-	vote_next_candidate(vote);
 }
 
 /* ---- one plex wins all blocks ---- */
@@ -168,6 +166,9 @@ static void vote_on_chosen(struct io_request *request)
 {
 	struct vote *vote = request->front;
 
+	if (request->failed != 0) { /* No other plex becomes a candidate. */
+		vote->candidate = request->vio->conf->plexes - 1;
+	}
 	vote_award(vote, request->failed == 0 ? vote->differing : 0);
 }
 
@@ -212,9 +213,10 @@ void vote_by_checksum(struct vote *vote, uint32_t crc)
 	vote_read(vote, 0, vote->memory, vote_on_checked);
 }
 
-void vote_begin(struct vote *vote, struct io_request *request, uint8_t *memory, uint32_t *differs)
+void vote_begin(struct vote *vote, struct io_request *request, uint8_t *memory, uint32_t *differs,
+		uint32_t mismatched)
 {
-	*vote = (struct vote){ .request = request };
+	*vote = (struct vote){ .request = request, .open = mismatched };
 	vote->memory = memory;
 	vote->differs = differs;
 	request->front = vote;

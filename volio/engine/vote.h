@@ -26,12 +26,16 @@ struct vote {
 	uint8_t agreeing[VOTE_BYTES / VX_BLOCK];
 };
 
-/* differs has, for each block of the request, the plexes that differ from the source. */
-void vote_begin(struct vote *vote, struct io_request *request, uint8_t *memory, uint32_t *differs);
+/*
+ * differs has, for each block of the request, the plexes that differ from the source or cannot be
+ * read. mismatched is a bit set of the blocks of which two versions were read.
+ */
+void vote_begin(struct vote *vote, struct io_request *request, uint8_t *memory, uint32_t *differs,
+		uint32_t mismatched);
 
 /* The caller sets done(), which the next three functions may call at once. */
 
-/* The majority wins. Blocks in which no majority is against the source stay as they are. */
+/* The majority wins. Blocks without one stay as they are, and stay open (V253). */
 void vote_by_majority(struct vote *vote);
 /* That plex wins. Nothing is written if it cannot be read. */
 void vote_for_plex(struct vote *vote, uint32_t plex);

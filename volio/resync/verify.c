@@ -45,6 +45,7 @@ struct verify {
 	uint64_t generation; /* of the checksums that the comparison takes */
 	uint64_t skipped_bytes, checked_bytes;
 	bool has_checksums;
+	bool has_tie; /* V253 */
 	uint64_t *regions; /* with any of them */
 	uint64_t *mismatched; /* those in which plexes that could be read have different data */
 	uint32_t differs[VX_WINDOW_BYTES / VX_BLOCK];
@@ -175,7 +176,6 @@ static void verify_send_result(struct volume *volume, const struct places *place
 	verified.n_place = differences->n_place;
 	verified.places = differences->count;
 	verified.len = differences->len;
-	verified.fix = verify_fixes(conf) && places->count > 0 && conf->plexes > 1;
 	msg.body_case = VX__IOD_MSG__BODY_VERIFIED;
 	msg.verified = &verified;
 	sync_send(volume, &msg);
@@ -188,12 +188,12 @@ static void verify_finish(struct verify *verify)
 {
 	struct volume *volume = verify->volume;
 	uint32_t regions = verify->core.regions;
-	bool fixes = verify_fixes(volume->conf);
+	bool fixes = verify_fixes(volume->conf) && (!verify->has_tie || LIFE_MUTANT(V253_TIE));
 	Vx__Verified verified = VX__VERIFIED__INIT;
 
 	volume->verify = NULL;
 	sync_send_range(volume, ++volume->sync_serial, 0, 0);
-	/* V44: unreadable sectors are rewritten in any case, but only -o fix chooses between two versions. */
+	/* V44: unreadable sectors are rewritten in any case, but the source is copied only if it has each winner. */
 	for (size_t i = 0; !fixes && i < bits_words(regions); i++) {
 		verify->regions[i] &= ~verify->mismatched[i];
 	}
@@ -204,6 +204,7 @@ static void verify_finish(struct verify *verify)
 		differs_found(volume, verify->regions);
 	}
 	verified.ms = clock_ms() - verify->started_ms;
+	verified.fix = fixes && verify->places.count > 0 && volume->conf->plexes > 1;
 	verified.rewrites = repairs && !fixes;
 	verified.only_unreadable = repairs && bits_count(verify->mismatched, regions) == 0;
 	verified.skipped_len = verify->skipped_bytes / VX_SECTOR;
@@ -211,7 +212,7 @@ static void verify_finish(struct verify *verify)
 		verified.checked_len = verify->checked_bytes / VX_SECTOR;
 		verified.repaired = places_message(&verify->repaired, CHECKSUM_PLACES_MAX);
 		verified.decayed = places_message(&verify->decayed, CHECKSUM_PLACES_MAX);
-		verified.accepts_decay = fixes;
+		verified.accepts_decay = verify_fixes(volume->conf);
 	}
 	verify_send_result(volume, &verify->places, verified);
 	proto_free(verified.repaired);
@@ -262,6 +263,7 @@ static void verify_take(struct verify *verify)
 	if (job->unit != NULL) {
 		verify_take_units(verify);
 	}
+	verify->has_tie |= job->has_tie;
 	places_add(&verify->places, job->offset, job->length, verify->differs);
 	verify->skipped_bytes += verify->plan.end - verify->core.offset - verify->plan.copy_bytes;
 	verify->compared += verify->plan.end - verify->core.offset;

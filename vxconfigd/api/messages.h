@@ -57,7 +57,7 @@
 	  "Device %s: not known on node %s (vxdisk list shows the devices; disks= in vxha.conf selects which are " \
 	  "scanned)") \
 	X(DISK_NOT_SETUP, 1011, INVAL, "Device %s: not initialised for vxha (use: vxdisk setup %s)") \
-	X(DISK_IN_USE, 1012, BUSY, "Device %s: appears to be owned by disk group %s") \
+	X(DISK_IN_USE, 1012, BUSY, "Device %s: appears to be owned by disk group %s; choose another one, or take it out first (vxdg rmdisk)") \
 	X(DISK_TWICE, 1014, USAGE, "Device %s: is the same disk as %s") \
 	X(DISK_DISABLED, 1017, BUSY, \
 	  "Device %s: is in disk group %s, which is disabled: %s (vxdg -f destroy %s destroys the group and frees " \
@@ -97,7 +97,7 @@
 	X(OPTION_UNKNOWN, 1029, USAGE, "%s: option %s is not known; usage: %s") \
 	X(VOLUME_UNKNOWN, 1030, NOTFOUND, "Volume %s: not found in disk group %s") \
 	X(PLEX_UNKNOWN, 1032, NOTFOUND, "Plex %s: not found in disk group %s") \
-	X(PLEX_LAST, 1033, LAST, "Plex %s: is the last up-to-date plex of volume %s") \
+	X(PLEX_LAST, 1033, LAST, "Plex %s: is the last up-to-date plex of volume %s; add or attach another mirror first") \
 	X(DISK_MEDIA_UNKNOWN, 1034, NOTFOUND, "Disk %s: not found in disk group %s") \
 	X(DISK_MEDIA_BUSY, 1035, ASSOC, "Disk %s: has subdisks (%s)") \
 	X(STATE_INVALID, 1037, INVAL, "%s: not possible in state %s") \
@@ -113,7 +113,7 @@
 	  "the other is overwritten when it is attached again)") \
 	X(PLEX_UNFINISHED, 1074, INVAL, \
 	  "Plex %s: its attach has not finished or its disk is new, so it holds only part of volume %s (-f chooses it anyway)") \
-	X(PLEX_NOT_OF, 1053, ASSOC, "Plex %s: is not a data plex of volume %s") \
+	X(PLEX_NOT_OF, 1053, ASSOC, "Plex %s: is not a data plex of volume %s (vxprint -ht shows the plexes)") \
 	X(NOT_CLUSTER, 1040, NOTMEMBER, "Node %s is not in a cluster: %s") \
 	X(MASTER_LOST, 1041, LOST, "The master was lost; the outcome is not known yet: vxdctl outcome %s") \
 	X(PEER_MISSING, 1042, NOPEER, "Disk group %s: vxconfigd is not running on node %s: nothing was changed") \
@@ -159,7 +159,7 @@
 	X(BACKUP_FAILED, 1353, DISKIO, "Node %s cannot write backups of the configuration: %s") \
 	X(PLEX_SHORT, 1081, INVAL, "Plex %s: is too short for volume %s") \
 	X(LOG_UNMIRRORED, 1082, INVAL, "Volume %s: has one plex: a log serves mirrored volumes only (vxassist -g %s mirror %s), or snapshots (vxsnap prepare)") \
-	X(PLEX_IN_USE, 1091, ASSOC, "Plex %s: belongs to volume %s") \
+	X(PLEX_IN_USE, 1091, ASSOC, "Plex %s: belongs to volume %s; choose a dissociated plex") \
 	X(PLEX_IS_LOG, 1092, INVAL, "Plex %s: is a log, holds no data") \
 	X(PLEX_FEW, 1083, LAST, "Volume %s: has too few %s that can be removed%s") \
 	X(RESIZE_LEN, 1084, INVAL, "Volume %s: is %s long: %s needs %s than that") \

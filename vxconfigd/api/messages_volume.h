@@ -14,6 +14,11 @@
 	  "plex of volume %s; try again when the disk is back (if it is lost, vxmend fix clean chooses an older plex)") \
 	X(GUARD_SNAPSHOT, 1655, LAST, "Snapshot %s: is kept, because node %s cannot access disk %s, which has the up-to-date " \
 	  "plex of volume %s; try again when the disk is back (if it is lost: vxsnap -g %s restore %s source=%s)") \
+	X(HARM_CONTENT, 2250, INVAL, "%s %s: holds %s, which this command would %s; check the name, and give -f if " \
+	  "that data may go") \
+	X(HARM_UNREAD, 2251, INVAL, "%s %s: node %s cannot tell whether it holds data that this command would %s, because " \
+	  "%s; try again, or give -f if its data may go") \
+	X(HARM_SNAPSHOT, 2252, INVAL, "Volume %s: is not overwritten, because %s") \
 	X(GUARD_LENGTH, 1656, LAST, "Volume %s: is shorter than snapshot %s, whose end would be lost; grow the volume first " \
 	  "(vxassist -g %s growto %s %llu)") \
 	X(GUARD_LAST, 1657, LAST, "Plex %s: is the last up-to-date plex of volume %s that node %s can access, because disk %s " \

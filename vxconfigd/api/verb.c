@@ -16,9 +16,16 @@
 #define VERB_TABLE
 #define ROW(utility, verb, ...) \
 	{ .id = VERB_##utility##_##verb, .tool = #utility, .name = #verb, __VA_ARGS__ },
-#define VERB(utility, verb, ...) ROW(utility, verb, .group = __VA_ARGS__)
-#define PLANNED(utility, verb, planner, ...) \
-	ROW(utility, verb, .changes = true, .on_master = true, .group = __VA_ARGS__)
+#define ROW_HARMLESS { HARM_NONE, NULL }
+#define ROW_OVERWRITES(target) { HARM_OVERWRITE, target }
+#define ROW_CUTS(target) { HARM_CUT, target }
+#define ROW_REPLACES(target) { HARM_REPLACE, target }
+#define ROW_REMOVES(target) { HARM_REMOVE, target }
+#define VERB(utility, verb, effect, ...) \
+	ROW(utility, verb, .harm = ROW_##effect, .group = __VA_ARGS__)
+#define PLANNED(utility, verb, planner, effect, ...) \
+	ROW(utility, verb, .changes = true, .on_master = true, .harm = ROW_##effect, \
+	    .group = __VA_ARGS__)
 
 const struct verb verb_table[VERB_COUNT] = {
 #include "vxconfigd/api/verbs.def"

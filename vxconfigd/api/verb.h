@@ -31,6 +31,20 @@ enum plan_purpose {
 			 PURPOSE_LOST_SECTORS | PURPOSE_LOST_LINKS,
 };
 
+/* V250: what a verb can do to the data of its target. */
+enum harm_kind {
+	HARM_NONE,
+	HARM_OVERWRITE, /* The verb's name does not say so. */
+	HARM_CUT,
+	HARM_REPLACE, /* The names of these two say that the data goes. */
+	HARM_REMOVE,
+};
+
+struct verb_harm {
+	enum harm_kind kind;
+	const char *target; /* the operand as help shows it, or "ATTRIBUTE=" */
+};
+
 /* Which long operations belong to a verb (metadata/operation.h). */
 enum verb_awaits {
 	AWAITS_NOTHING,
@@ -48,6 +62,7 @@ enum verb_awaits {
 struct verb {
 	enum verb_id id;
 	const char *tool, *name;
+	struct verb_harm harm;
 	enum group_need group;
 	const char *operands;  /* as help shows them */
 	unsigned int min, max; /* their number */

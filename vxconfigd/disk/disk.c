@@ -301,7 +301,7 @@ static bool disks_show(struct disk **disk, size_t count, const char *path,
 					  strcmp(disk[i]->udid, at->udid) == 0)))) {
 			changed |= disk[i]->error != 0 || !label_has_same_origin(&disk[i]->read_label, label);
 			disk[i]->label = disk[i]->read_label = *label;
-			disk[i]->content = (struct disk_content){ "", "" };
+			disk[i]->content = (struct disk_content){ 0 };
 			disk[i]->error = 0;
 			disk[i]->reason[0] = '\0';
 		}

@@ -58,6 +58,7 @@ static int content_open(const struct disk_io *io, int flags, struct content_prob
 		return -EIO;
 	}
 	blkid_probe_set_superblocks_flags(out_probe->blkid, BLKID_SUBLKS_TYPE | BLKID_SUBLKS_MAGIC |
+								    BLKID_SUBLKS_UUID |
 								    BLKID_SUBLKS_BADCSUM);
 	blkid_probe_enable_partitions(out_probe->blkid, 1);
 	blkid_probe_set_partitions_flags(out_probe->blkid,
@@ -68,7 +69,7 @@ static int content_open(const struct disk_io *io, int flags, struct content_prob
 static int content_ask_library(const struct disk_io *io, struct disk_content *content)
 {
 	struct content_probe probe;
-	const char *type = NULL;
+	const char *type = NULL, *uuid = NULL;
 	int rc = content_open(io, O_RDONLY, &probe);
 
 	if (rc != 0) {
@@ -81,6 +82,11 @@ static int content_ask_library(const struct disk_io *io, struct disk_content *co
 		snprintf(content->type, sizeof(content->type), "%s", type);
 		snprintf(content->words, sizeof(content->words), "a signature of type %s",
 			 content->type);
+	}
+	if (rc == PROBE_FOUND &&
+	    (blkid_probe_lookup_value(probe.blkid, "UUID", &uuid, NULL) == 0 ||
+	     blkid_probe_lookup_value(probe.blkid, "PTUUID", &uuid, NULL) == 0)) {
+		snprintf(content->uuid, sizeof(content->uuid), "%s", uuid);
 	}
 	content_close(&probe);
 	return rc < 0 ? -EIO : 0;
@@ -96,7 +102,7 @@ static int content_ask_table(struct disk_io *io, struct disk_content *content)
 
 	if (rc == 0 && disk_label_has_guard(data) && strcmp(content->type, "vxfs") == 0) {
 		/* That signature is the guard of a damaged label (D49). */
-		*content = (struct disk_content){ "", "" };
+		*content = (struct disk_content){ 0 };
 	}
 	if (words != NULL) {
 		snprintf(content->words, sizeof(content->words), "%s", words);
@@ -110,7 +116,7 @@ static int content_ask_table(struct disk_io *io, struct disk_content *content)
 
 int disk_content_find(struct disk_io *io, struct disk_content *out_content)
 {
-	struct disk_content content = { "", "" };
+	struct disk_content content = { 0 };
 	int rc = content_ask_library(io, &content) ?: content_ask_table(io, &content);
 
 	if (rc == 0) {

@@ -11,10 +11,11 @@
 
 #define DISK_CONTENT_LVM "LVM2_member"
 
-/* What another program keeps on a disk. Both texts are "" if nothing is found. */
+/* What another program keeps on a disk. All texts are "" if nothing is found. */
 struct disk_content {
 	char type[32];	/* one word: the name in blkid(8), or "unknown" */
 	char words[96]; /* for a sentence: "an LVM physical volume" */
+	char uuid[48];	/* "" if it has none */
 };
 
 /* Returns 0, or -errno if the disk cannot be examined. */

@@ -143,7 +143,7 @@ static int restore_check(struct restore_job *job, struct disk_io *io)
 {
 	const struct disk_label *label = &job->restore.label;
 	const struct copy_reader reader = { disk_io_read_blocks, io };
-	struct disk_content foreign = { "", "" };
+	struct disk_content foreign = { 0 };
 	struct salvaged_ids salvaged;
 	int rc = salvage_ids(&reader, &salvaged);
 

@@ -19,6 +19,7 @@
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/plan_guard.h"
+#include "vxconfigd/plan/plan_harm.h"
 #include "vxconfigd/plan/volume/plan_site.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/volume/plan_defer.h"
@@ -272,6 +273,7 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 	if (error == -VX_E_NOSPACE) {
 		plan_sector_explain(&work);
 	}
+	error = error == 0 && config != NULL ? plan_harm_guard(&work, verb) : error;
 	error = error == 0 && config != NULL ? plan_sector_finish(&work) : error;
 	error = error == 0 && config != NULL ? plan_links_finish(&work) : error;
 	if (error == 0 && config != NULL) {

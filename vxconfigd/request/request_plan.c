@@ -17,6 +17,7 @@
 #include "vxconfigd/plan/plan_event.h"
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/plan_handover.h"
+#include "vxconfigd/plan/plan_harm.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/disk/plan_health.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
@@ -44,6 +45,8 @@ void request_unplan(struct request *req)
 		plan_free(req->plan);
 		req->plan = NULL;
 	}
+	proto_free(req->refusal);
+	req->refusal = NULL;
 	proto_free(req->reply); /* with what the planner said */
 	req->reply = PROTO_NEW(vx__reply, Vx__Reply);
 }
@@ -59,7 +62,7 @@ static Vx__Propose *request_propose_new(struct request *req, Vx__TxnKind kind, c
 	propose->attempt = req->attempt;
 	propose->kind = kind;
 	propose->nodeid = req->nodeid;
-	propose->dry_run = request_flags(req->request).dry_run;
+	propose->dry_run = request_flags(req->request).dry_run || req->refusal != NULL;
 	propose->destroy = request_is(req->request, VERB_vxdg_destroy);
 	proto_string_set(&propose->dgid, dgid);
 	proto_string_set(&propose->group, group);
@@ -126,6 +129,8 @@ static void request_plan_env(struct request *req, struct plan_env *env)
 		.has_key = configd->cluster.has_key,
 		.heartbeat_of = disk_heartbeat_of,
 		.heartbeat_ctx = configd->disks,
+		.content = req->content,
+		.content_count = req->content_count,
 	};
 	id_make(env->random);
 }
@@ -171,6 +176,12 @@ static int request_plan_now(struct request *req)
 		env.owners = group->owners;
 	}
 	rc = plan_make(request_base(req), req->request, &env, &plan, req->reply);
+	if (rc != 0 && plan_harm_asks_for_force(req->reply)) { /* V250: -f is advised only where it would help. */
+		req->refusal = req->reply;
+		req->reply = PROTO_NEW(vx__reply, Vx__Reply);
+		env.waives_content = true;
+		rc = plan_make(request_base(req), req->request, &env, &plan, req->reply);
+	}
 	setback_free(&env.setback);
 	request_disks_free(disk, count);
 	if (rc != 0) {
@@ -569,6 +580,34 @@ static bool request_disk_is_taken(const struct request *req)
 	return false;
 }
 
+static void request_on_scanned(void *ctx);
+
+/* V251: a plan that lacks the content of a target is made again after the search for it. */
+static void request_plan_end(struct request_scan *scan, int rc)
+{
+	struct request *req = scan->req;
+	const uint64_t rid = rc == 0 && req->plan != NULL ? req->plan->unsearched_rid : 0;
+
+	if (rid != 0) {
+		request_unplan(req);
+		request_search(req, rid, request_on_scanned, scan);
+		return;
+	}
+	free(req->content);
+	req->content = NULL;
+	req->content_count = 0;
+	scan->done(req, rc);
+	free(scan);
+}
+
+static struct request_scan *request_scan_new(struct request *req, void (*done)(struct request *req, int error))
+{
+	struct request_scan *scan = proto_grow(NULL, 0, sizeof(*scan));
+
+	*scan = (struct request_scan){ .req = req, .done = done };
+	return scan;
+}
+
 static void request_on_scanned(void *ctx)
 {
 	struct request_scan *scan = ctx;
@@ -581,8 +620,7 @@ static void request_on_scanned(void *ctx)
 	if (!req->lost && req->configd->cluster.member) {
 		rc = !request_is_group_move(req->request) && request_disk_is_taken(req) ? -VX_E_AGAIN : request_plan_choose(req);
 	}
-	scan->done(req, rc);
-	free(scan);
+	request_plan_end(scan, rc);
 }
 
 /* V78: a plex is trusted only on a heartbeat that was read for this request. */
@@ -613,12 +651,9 @@ void request_plan(struct request *req, void (*done)(struct request *req, int err
 	} else if (looks || (!request_is_internal(request) && req->group != NULL &&
 			     (group_misses_disk(req->group) || request_needs_heartbeats(req) || request_takes_mirror(req)))) {
 		/* it may have come back since they were looked at; who hangs costs that time once only */
-		struct request_scan *scan = proto_grow(NULL, 0, sizeof(*scan));
-
-		*scan = (struct request_scan){ .req = req, .done = done };
-		disk_scan(req->configd->disks, request_on_scanned, scan);
+		disk_scan(req->configd->disks, request_on_scanned, request_scan_new(req, done));
 	} else {
-		done(req, request_plan_choose(req));
+		request_plan_end(request_scan_new(req, done), request_plan_choose(req));
 	}
 }
 
@@ -629,5 +664,5 @@ int request_plan_after(struct request *req, const Vx__Config *base)
 	req->base = base;
 	rc = request_plan_choose(req);
 	req->base = NULL;
-	return rc;
+	return req->refusal != NULL || (req->plan != NULL && req->plan->unsearched_rid != 0) ? -VX_E_AGAIN : rc;
 }

@@ -434,6 +434,21 @@ static void request_explain(struct request *req, int error, uint32_t node, const
 	}
 }
 
+/* V250: the plan was proposed only to ask for users. A node's refusal takes the place of the advice to give -f. */
+static void request_end_refused(struct request *req, int error, uint32_t node, const char *reason)
+{
+	Vx__Reply *refusal = req->refusal;
+
+	req->refusal = NULL;
+	proto_free(req->reply);
+	req->reply = error == 0 ? refusal : PROTO_NEW(vx__reply, Vx__Reply);
+	if (error != 0) {
+		proto_free(refusal);
+		request_explain(req, error, node, reason);
+	}
+	request_end(req, "aborted");
+}
+
 static void request_end_one(struct request *req, int error, uint32_t node, const char *reason)
 {
 	char who[VX_REASON_MAX];
@@ -488,6 +503,10 @@ void request_ended(struct group *group, int error, uint32_t node, const char *re
 		group->gone = true; /* it was not made */
 	}
 	request_set_current(group, NULL);
+	if (req->refusal != NULL) {
+		request_end_refused(req, error, node, reason);
+		return;
+	}
 	request_end_one(req, error, node, reason);
 	while ((req = TAILQ_FIRST(&group->sharing)) != NULL) {
 		TAILQ_REMOVE(&group->sharing, req, next);

@@ -25,6 +25,9 @@ struct request {
 	const Vx__Config *base; /* while it is planned on the result of others (T15) */
 	uint32_t part; /* half of a transaction that failed: it shares with these only; 0: all */
 	struct plan *plan;    /* NULL where there is none (import, activation) */
+	struct plan_content *content; /* V251: what the searches for this plan have found */
+	size_t content_count;
+	Vx__Reply *refusal; /* not NULL: the proposal only asks for users, and this is the reply if there are none */
 	uint32_t attempt;
 	uint64_t since_ms; /* wall clock: when it came */
 	char force_dgid[DISK_ID_SIZE]; /* a view was asked for that takes it over by force; "": none */
@@ -102,6 +105,11 @@ int request_plan_after(struct request *req, const Vx__Config *base);
 /* V93: such a request is planned after a scan, because the mirror that stays may have just lost its disk. */
 bool request_takes_mirror(const struct request *req);
 void request_unplan(struct request *req);
+
+/* ---- request_search.c: V251 ---- */
+
+/* Adds the content of that volume or plex of the group to req->content, and then calls done from the loop or at once. */
+void request_search(struct request *req, uint64_t rid, void (*done)(void *ctx), void *ctx);
 
 /* ---- request_dry.c: --dry-run ---- */
 

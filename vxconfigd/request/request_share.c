@@ -74,7 +74,7 @@ void request_gather(struct request *first)
 	bool goes_on = true;
 	char reason[VX_REASON_MAX];
 
-	if (!share_allows(first->request) || TAILQ_EMPTY(&group->queue)) {
+	if (!share_allows(first->request) || first->refusal != NULL || TAILQ_EMPTY(&group->queue)) {
 		return;
 	}
 	after = revision_create(group->config);

@@ -17,6 +17,7 @@
 #include "vxconfigd/metadata/record/revision.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/plan/plan_harm.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/group/side.h"
@@ -234,7 +235,7 @@ static void txn_check_lost(struct txn_check *check, const struct group *group)
 
 /* ---- open volumes ---- */
 
-/* Is the volume gone, stopped, restored (V86), renamed (V88) or exclusive once the transaction is in force? */
+/* Is the volume harmed (V250), stopped, renamed (V88) or exclusive once the transaction is in force? */
 static bool txn_check_is_cut(const struct group *group, const Vx__Vol *before)
 {
 	const Vx__Vol *after;
@@ -246,9 +247,11 @@ static bool txn_check_is_cut(const struct group *group, const Vx__Vol *before)
 		return true; /* deport, activation off */
 	}
 	after = config_vol_rid(group->pending.after, before->rid);
-	return after == NULL || after->kstate < before->kstate || (after->exclusive && !before->exclusive) ||
-	       (after->store != NULL && before->store == NULL) ||
-	       after->restored != before->restored || strcmp(after->name, before->name) != 0;
+	if (volume_harm(before, after) != HARM_NONE) {
+		return volume_harm(before, after) != HARM_CUT || !LIFE_MUTANT(V250_USER);
+	}
+	return after->kstate < before->kstate || (after->exclusive && !before->exclusive) ||
+	       strcmp(after->name, before->name) != 0;
 }
 
 /* Would who has it open lose what he uses? */
@@ -257,6 +260,7 @@ static bool txn_check_is_in_use(const struct group *group, const Vx__OpenBy *ope
 	const Vx__Vol *vol = group->config != NULL ? config_vol(group->config, open->volume) : NULL;
 	const bool deactivates = group->pending.propose != NULL &&
 				 group->pending.propose->kind == VX__TXN_KIND__TXN_ACTIVATE;
+	const bool destroys = group->pending.propose != NULL && group->pending.propose->destroy;
 
 	if (deactivates && strcmp(open->how, "hold") == 0) {
 		return false; /* The node's own deactivation ends its holds. */
@@ -268,7 +272,7 @@ static bool txn_check_is_in_use(const struct group *group, const Vx__OpenBy *ope
 	if (deactivates && strcmp(open->how, "overdue") == 0) {
 		return false;
 	}
-	if (open->yields && group->pending.after == NULL && !LIFE_MUTANT(V204_YIELD)) {
+	if (open->yields && group->pending.after == NULL && !destroys && !LIFE_MUTANT(V204_YIELD)) {
 		return false; /* V204 */
 	}
 	return group->config == NULL || txn_check_is_cut(group, vol);
@@ -292,7 +296,7 @@ static void txn_check_on_opens(void *ctx, int error, const char *reason, const V
 		if (strcmp(open->group, group->name) == 0 && (open->write || !check->writers) &&
 		    txn_check_is_in_use(group, open)) {
 			snprintf(pid, sizeof(pid), " (pid %u)", open->pid);
-			txn_check_no(check, -VX_E_OPEN, "volume %s is open%s: %s%s", open->volume,
+			txn_check_no(check, -VX_E_OPEN, "volume %s is open%s: %s%s; end that use first", open->volume,
 				     check->writers ? " for writing" : "", open->command,
 				     open->pid != 0 ? pid : "");
 		}

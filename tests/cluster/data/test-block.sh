@@ -68,7 +68,8 @@ else
 fi
 wait_for 10 "every node has a block device" on_all test -b $BLOCK
 check "it is as long as the volume" size_is "$(on a stat -c %s $DEVICE)"
-check "V56: it shrinks while it is open" on a sh -c "vxassist -g $GROUP -f shrinkto $VOLUME 100m <$BLOCK &&
+check "V250: it does not shrink while it is open" fails_with 'is open' a sh -c "vxassist -g $GROUP -f shrinkto $VOLUME 100m <$BLOCK"
+check "V56: when it has shrunk, its device has" on a sh -c "vxassist -g $GROUP -f shrinkto $VOLUME 100m &&
 	[ \$(blockdev --getsize64 $BLOCK) = $((100 << 20)) ]"
 check "V56: when it has grown, its devices have" on a sh -c "stat $DEVICE && vxassist -g $GROUP growto $VOLUME 400m &&
 	[ \$(stat -c %s $DEVICE) = $((400 << 20)) ] && [ \$(blockdev --getsize64 $BLOCK) = $((400 << 20)) ]"

@@ -123,7 +123,7 @@ begin() {	# begin OPERATION NODE
 	case $1 in
 	snapshot) command_begin "$2" vxsnap -g "$GROUP" make "source=$VOLUME/newvol=snap" ;;
 	refresh) command_begin "$2" vxsnap -g "$GROUP" refresh snap ;;
-	restore) command_begin "$2" vxsnap -g "$GROUP" restore "$VOLUME" source=snap ;;
+	restore) command_begin "$2" vxsnap -g "$GROUP" restore "$VOLUME" source=snap destroy=yes ;; # Only this one copies between plexes (V86).
 	move) command_begin "$2" vxassist -g "$GROUP" move "$VOLUME" '!d2' d4 ;;
 	relocate) echo 0 >"$WORK/status" && : >"$WORK/said" ;;
 	esac
@@ -150,7 +150,7 @@ judge() {	# judge OPERATION
 	! listed 'v snap ' || snapshot=$(content_of snap)
 	echo "the volume is $volume, and the snapshot $snapshot"
 	case $1-$volume-$snapshot in
-	snapshot-new-new | refresh-new-new | restore-old-old) OUTCOME='done' ;;
+	snapshot-new-new | refresh-new-new | restore-old-none) OUTCOME='done' ;;
 	snapshot-new-none) listed "pl [^ ]+ $VOLUME ENABLED SNAPDONE " && OUTCOME='not done' ;;
 	refresh-new-old | restore-new-old) OUTCOME='not done' ;;
 	move-new-none | relocate-new-none) if has_left_d2; then OUTCOME='done'; else OUTCOME='not done'; fi ;;
@@ -215,7 +215,8 @@ row() {	# row OPERATION POINT[:N] ACTION
 	wait_for 90 "the utility has ended" command_has_ended
 
 	case $1 in
-	refresh | restore) wait_for 60 "the snapshot is there" has_snapshot ;;
+	refresh) wait_for 60 "the snapshot is there" has_snapshot ;;
+	restore) wait_for 60 "no snapshot mirror is left" not listed "pl [^ ]+ $VOLUME [A-Z]+ SNAP" ;;
 	relocate) wait_for 60 "the mirror has left the failed disk" has_left_d2 ;;
 	esac
 	wait_for 60 "all comes to rest without a command" is_at_rest

@@ -43,7 +43,11 @@ wait_for 15 "the writers go on" writers_grow $NODES
 check "the disks come back" lab_everywhere disk-heal d1 d4
 wait_for 90 "vxrecover makes it whole" vxrecover_restores_columns
 check "it grows" on c vxassist -g "$GROUP" -b growby "$VOLUME" 30m
-check "it shrinks" on b vxassist -g "$GROUP" -f shrinkby "$VOLUME" 10m
+writers_stop $NODES
+check "it shrinks when it is idle" on b vxassist -g "$GROUP" -f shrinkby "$VOLUME" 10m
+check "no acknowledged write is missing" stamps_good b
+writers_start
+wait_for 30 "the writers have begun again" writers_acked
 victim=$(slave_nodes | tail -n 1)
 lab autoboot off
 lab crash "$victim"

@@ -39,15 +39,16 @@ wait_for 15 "the writers make progress" writers_grow a b c
 wait_for 60 "the mirrors are equal again" volume_synced
 check "only the new space and what was being written was copied" only_new_space a
 
-# ---- shorter, with all nodes writing, and one behind the new end ----
-on b fio --disk_util=0 --name=f --filename="$DEVICE" --ioengine=libaio --direct=1 --iodepth=8 --rw=randwrite --offset=290m --size=8m \
-	--rate_iops=200 --time_based --runtime=120 >"$WORK/fio" 2>&1 </dev/null &
-behind=$!
-wait_for 30 "b writes near the end" on a sh -c "! cmp -s -n 8M $DEVICE /dev/zero 290M"
-check "the volume shrinks" on a vxassist -g "$GROUP" -f shrinkto "$VOLUME" 250m
+# ---- shorter: not while any node writes (V250) ----
+check "it does not shrink under its users" fails_with 'is open' a vxassist -g "$GROUP" -f shrinkto "$VOLUME" 250m
+wait_for 15 "they make progress" writers_grow a b c
+writers_stop a b c
+check "the idle volume shrinks" on a vxassist -g "$GROUP" -f shrinkto "$VOLUME" 250m
 within 5 "it is shorter for everybody" size_is "$VOLUME" $((250 * 1048576))
-check "who wrote behind that has got an error" not wait "$behind"
-wait_for 15 "the others make progress" writers_grow a b c
+check "no acknowledged write is missing" stamps_good b
+check "a write behind the end fails" not on b dd if=/dev/zero of="$DEVICE" bs=1M count=1 seek=290 oflag=direct conv=notrunc
+writers_start
+wait_for 30 "all six writers have acknowledged writes again" writers_acked
 
 # ---- again, onto other disks; a node is lost meanwhile ----
 check "resyncs are slow" set_resync_delay 300 $NODES

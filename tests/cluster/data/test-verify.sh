@@ -14,7 +14,7 @@
 verify() {	# verify NODE EXIT-STATUS [OPTIONS...]: the result is in $WORK/result
 	local node=$1 wanted=$2 status=0
 	shift 2
-	on "$node" vxvol -g "$GROUP" "$@" --json verify "$VOLUME" >"$WORK/result" || status=$?
+	on "$node" vxvol -g "$GROUP" "$@" --json verify "$VOLUME" ${SOURCE:+"source=$SOURCE"} >"$WORK/result" || status=$?
 	cat "$WORK/result"
 	[ "$status" = "$wanted" ]
 }
@@ -68,7 +68,8 @@ check "they are found, from another node" verify c 65
 check "these, and no others" found '[.differences[] | [.offset, .length, .plexes]] ==
 	[[400000, 8, ["vol1-02"]], [400096, 16, ["vol1-02"]]]'
 check "nothing was made equal" verify a 65
-check "they are made equal" verify b 0 -o fix
+check "V253: -o fix alone chooses neither" verify a 65 -o fix
+SOURCE=vol1-01 check "they are made equal" verify b 0 -o fix
 check "... these" found '.fixed and .equal and .places == 2'
 check "there is nothing left" verify a 0
 
@@ -107,7 +108,7 @@ check_is "the command that was typed before has the result" 65 "$status"
 check "... the right one" found '[.differences[] | .offset] == [408000]'
 story_all_back
 writers_stop $NODES
-check "they are made equal" verify c 0 -o fix
+SOURCE=vol1-01 check "they are made equal" verify c 0 -o fix
 check "no acknowledged write is missing, the plexes are equal" data_is_intact
 check "the configuration is the same everywhere" same_config
 for node in $NODES; do

@@ -52,5 +52,6 @@ wait_for 10 "status counts it" status_is '.verify_result == "differs" and .misma
 check "... and warns" output_has 'mirrors of volume data/v differ' on b sh -c 'vxstatus || true'
 # Remedy: volume.mismatch: See where
 check "its remedy shows the place" fails_with 'differs from plex' b vxvol -g data verify v
-check "-o fix repairs it" on b vxvol -o fix verifyall
+check "V253: -o fix asks for the source" fails_with 'Plex v-02: the block at .* on disk d2' b vxvol -o fix verifyall
+check "... and repairs from it" on b vxvol -g data -o fix verify v source=v-01
 wait_for 10 "the warning is gone" status_is '.mismatches == 0'

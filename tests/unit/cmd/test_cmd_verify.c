@@ -169,8 +169,9 @@ START_TEST(test_result)
 	      "     81920       16 vol1-05\n"
 	      "    163840       24 vol1-02,vol1-05\n"
 	      "and 2 more\n",
-	      "vxha vxvol ERROR V-80-1-1192 Volume vol1: its plexes differ (-o fix resynchronizes "
-	      "them)\n");
+	      "vxha vxvol ERROR V-80-1-1192 Volume vol1: its plexes differ, and -o fix alone repairs "
+	      "only where most of them agree; read each version (vxplex -g data dump PLEX 0 8), and "
+	      "name the right one (vxvol -g data -o fix verify vol1 source=PLEX)\n");
 	type(answer_fixed, "vxvol -g data -o fix verify vol1");
 	check(0,
 	      "vol1: differs from plex vol1-01 at 1 place, 16 sectors: made equal\n"

@@ -145,6 +145,7 @@ START_TEST(all_is_made_equal)
 {
 	open_volume(false);
 	spoil();
+	content[2][1023] = content[2][1024] = content[1][1023]; /* Each block has a majority. */
 	want(NUMBER, true, false);
 	for (int i = 0; i < 2000 && world.verified == 0; i++) {
 		hand_end_disk(-1, 0);
@@ -155,15 +156,15 @@ START_TEST(all_is_made_equal)
 	check_places(NUMBER, VX_COUNT_OF(some), some);
 	ck_assert_mem_eq(content[0], content[1], sizeof(content[0]));
 	ck_assert_mem_eq(content[0], content[2], sizeof(content[0]));
-	ck_assert_uint_eq(content[1][0], 0); /* the source is the first */
+	ck_assert_uint_eq(content[1][0], 0);
 	world_close();
 }
 END_TEST
 
-/* V174. The blocks lie at both ends of a piece, beside one without a majority and one that the source wins. */
+/* V174, V253. The blocks lie at both ends of a piece, beside one without a majority and one that the source wins. */
 START_LOOP_TEST(the_majority_wins, 0, 2)
 {
-	static const uint32_t block[][1 + PLEXES + 1] = { /* its number, each plex, and the result */
+	static const uint32_t block[][1 + PLEXES + 1] = { /* its number, each plex, and the winner, or 3 for none */
 		{ 0, 9, 1, 1, 1 }, { 1, 9, 2, 2, 2 }, { 2, 3, 4, 5, 3 }, { 3, 6, 6, 9, 6 }, { 31, 9, 7, 7, 7 }, { 32, 9, 8, 8, 8 },
 		{ BLOCKS - 1, 9, 0, 0, 0 },
 	};
@@ -179,7 +180,7 @@ START_LOOP_TEST(the_majority_wins, 0, 2)
 	run();
 	for (size_t i = 0; i < VX_COUNT_OF(block); i++) {
 		for (int plex = 0; plex < PLEXES; plex++) {
-			ck_assert_uint_eq(content[plex][block[i][0]], block[i][1 + (fix ? PLEXES : plex)]);
+			ck_assert_uint_eq(content[plex][block[i][0]], block[i][1 + (fix && block[i][1 + PLEXES] != 3 ? PLEXES : plex)]);
 		}
 	}
 	world_close();

@@ -53,8 +53,8 @@ static const struct {
 	{ "vxcache -g data make c", MSG_USAGE, "cachevolname=" },
 	{ "vxcache -g data make c cachevolname=none", MSG_VOLUME_UNKNOWN, "none" },
 	{ "vxcache -g data make c cachevolname=cv", MSG_INSTANT_UNFIT, "in use as one already" },
-	{ "vxcache -g data make c cachevolname=v", MSG_INSTANT_UNFIT, "has snapshots" },
-	{ "vxcache -g data make c cachevolname=full", MSG_INSTANT_UNFIT, "is a snapshot" },
+	{ "vxcache -g data make c cachevolname=v", MSG_HARM_SNAPSHOT, "origin of snapshot" },
+	{ "vxcache -g data make c cachevolname=full", MSG_HARM_SNAPSHOT, "is a snapshot" },
 	{ "vxvol -g data -f stop full", MSG_INSTANT_FILLING, "syncwait" },
 	{ "vxcache -g data start none", MSG_CACHE_UNKNOWN, "none" },
 	{ "vxcache -g data start pool", MSG_CACHE_STARTED, "pool" },
@@ -79,8 +79,8 @@ static const struct {
 	{ "vxsnap -g data make source=full/newvol=x/cache=pool", MSG_INSTANT_FILLING, "syncwait" },
 	{ "vxsnap -g data make source=w/snapvol=w", MSG_INSTANT_UNFIT, "it is the source" },
 	{ "vxsnap -g data make source=w/snapvol=cv", MSG_INSTANT_UNFIT, "cache or map" },
-	{ "vxsnap -g data make source=w/snapvol=full", MSG_INSTANT_UNFIT, "a snapshot already" },
-	{ "vxsnap -g data make source=w/snapvol=v", MSG_INSTANT_UNFIT, "snapshots of its own" },
+	{ "vxsnap -g data make source=w/snapvol=full", MSG_HARM_SNAPSHOT, "is a snapshot" },
+	{ "vxsnap -g data make source=w/snapvol=v", MSG_HARM_SNAPSHOT, "origin of snapshot" },
 	{ "vxsnap -g data make source=w/snapvol=small", MSG_INSTANT_LENGTH, "growto small 20480" },
 	{ "vxsnap -g data refresh w", MSG_SNAP_NOT_SNAPSHOT, "w" },
 	{ "vxsnap -g data refresh so source=w", MSG_SNAP_NOT_SNAPSHOT, "of w" },
@@ -88,6 +88,7 @@ static const struct {
 	{ "vxsnap -g data restore w source=so", MSG_SNAP_NOT_SNAPSHOT, "of w" },
 	{ "vxsnap -g data syncpause so", MSG_INSTANT_CACHED, "never filled" },
 	{ "vxsnap -g data dis full", MSG_INSTANT_FILLING, "syncwait" },
+	{ "vxsnap -g data -f dis full", MSG_INSTANT_FILLING, "syncwait" },
 
 	/* V138: -f does not help. */
 	{ "vxassist -g data -f remove volume v", MSG_INSTANT_NEEDED, "Volume v:" },
@@ -95,7 +96,7 @@ static const struct {
 	{ "vxassist -g data -f remove volume full_map-01", MSG_INSTANT_NEEDED, "syncwait full" },
 	{ "vxassist -g data -f shrinkto v 5m", MSG_INSTANT_NEEDED, "Volume v:" },
 	{ "vxassist -g data growto full 20m", MSG_INSTANT_FILLING, "syncwait" },
-	{ "vxvol -g data -f stop cv", MSG_INSTANT_NEEDED, "or stop its origin too" },
+	{ "vxvol -g data -f stop cv", MSG_INSTANT_NEEDED, "stop its origin too" },
 };
 
 TEST_CASE("instant", .setup = setup, .teardown = teardown);

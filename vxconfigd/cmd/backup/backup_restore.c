@@ -89,7 +89,8 @@ static int target_check_closed(const struct backup_run *run, const char *target)
 	int exit_code = words_run(run, &words, vxvol_run);
 
 	if (exit_code != 0) {
-		(void)refuse(run, target, "it must be closed on all nodes");
+		(void)refuse(run, target,
+			     "it must be closed on all nodes, and no fill may need it");
 	}
 	return exit_code;
 }

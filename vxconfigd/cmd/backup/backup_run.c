@@ -269,18 +269,25 @@ int words_run(const struct backup_run *run, struct words *words,
 	      int (*utility)(const struct tool_io *io, int argc, char **argv))
 {
 	struct tool_io io = *run->io;
-	char *output = NULL;
-	size_t length = 0;
+	char *output = NULL, *messages = NULL;
+	size_t length = 0, messages_length = 0;
 
 	io.out = memory_stream(&output, &length);
+	io.err = memory_stream(&messages, &messages_length);
 	if (words->is_quiet) {
-		io.err = io.client.err = io.out;
+		io.client.err = io.err;
 	}
 	PROTO_ADD(words->word, words->count, NULL);
 
 	int exit_code = utility(&io, (int)words->count - 1, words->word);
 
 	fclose(io.out);
+	fclose(io.err);
+	/* The notes of a command that has succeeded advise on a state that the next step ends. */
+	if (exit_code != 0 && !words->is_quiet) {
+		fputs(messages, run->io->err);
+	}
+	free(messages);
 	free(output);
 	for (size_t i = 0; i < words->count; i++) {
 		free(words->word[i]);

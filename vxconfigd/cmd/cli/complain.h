@@ -104,7 +104,7 @@
 	X(RESIZE_CONTENT, 1155, ERROR, INVAL, \
 	  "Volume %s: not resized: it holds %s, not %s (vxassist resizes a volume without its content)") \
 	X(RESIZE_TOOL, 1156, ERROR, INVAL, "Volume %s: not resized: %s is not installed (package %s)") \
-	X(RESIZE_MINIMUM, 1157, ERROR, NOSPACE, "Volume %s: not resized: its file system needs at least %s") \
+	X(RESIZE_MINIMUM, 1157, ERROR, NOSPACE, "Volume %s: not resized: its file system needs at least %s; choose a greater length") \
 	X(RESIZE_TOOL_FAILED, 1158, ERROR, INVAL, "Volume %s: %s failed; %s: %s") \
 	X(RESIZE_HALF, 1159, WARNING, INVAL, \
 	  "Volume %s: its file system has shrunk and is usable; repeat the command with the length %llu to shrink " \
@@ -139,7 +139,9 @@
 	X(RECLAIM_STOPPED, 1804, ERROR, LOST, \
 	  "Disk %s: the reclamation was stopped; vxassist -g %s remove volume %s frees the space that it holds") \
 	X(VERIFY_DIFFERS, 1192, ERROR, UNEQUAL, \
-	  "Volume %s: its plexes differ (-o fix resynchronizes them)") \
+	  "Volume %s: its plexes differ, and %s; read each version (vxplex -g %s dump PLEX %llu %llu), and name the " \
+	  "right one (vxvol -g %s -o fix verify %s source=PLEX)") \
+	X(VERIFY_VERSION, 2253, NOTICE, INVAL, "Plex %s: %s") \
 	X(VERIFY_REWRITES, 1805, WARNING, INVAL, \
 	  "Volume %s: sectors that a plex could not read are being rewritten from another one (verify it again)") \
 	X(VERIFY_SKIPPED, 2042, NOTICE, INVAL, \

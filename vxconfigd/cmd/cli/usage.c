@@ -125,11 +125,16 @@ static void usage_option_words(const struct tool_option *option, FILE *out)
 
 void usage_print_words(const struct tool *tool, FILE *out)
 {
+	static const char *const harm[] = { [HARM_OVERWRITE] = "overwrites", [HARM_CUT] = "cuts",
+					    [HARM_REPLACE] = "replaces", [HARM_REMOVE] = "removes" };
 	char attrs[VX_REASON_MAX];
 
 	for (const struct verb *verb = NULL; (verb = verb_next(tool->name, verb)) != NULL;) {
 		if (!tool->verbless) {
 			fprintf(out, "verb %s\n", verb->name);
+		}
+		if (verb->harm.kind != HARM_NONE) {
+			fprintf(out, "harm %s %s %s\n", verb->name, harm[verb->harm.kind], verb->harm.target);
 		}
 		usage_attr_words(verb->name, verb_typed_attrs(verb, attrs, sizeof(attrs)), out);
 	}

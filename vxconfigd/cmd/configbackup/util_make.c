@@ -283,6 +283,9 @@ static int make_cache(const struct tool_io *io, const struct command *command)
 	if (!command_changes(command)) {
 		word[count++] = "--dry-run";
 	}
+	if (command_has(command, "force")) {
+		word[count++] = "-f";
+	}
 	word[count++] = "make";
 	for (size_t i = 1; i < request->n_operand; i++) {
 		word[count++] = request->operand[i];

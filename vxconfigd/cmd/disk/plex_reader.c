@@ -52,19 +52,6 @@ const Vx__GroupInfo *plex_reader_query_volume(const struct client *client, const
 	return (*out_reply)->group[0]->config != NULL ? (*out_reply)->group[0] : NULL;
 }
 
-struct plex_position plex_position_of(const Vx__Plex *plex, uint64_t offset_sectors)
-{
-	if (plex->layout != VX__LAYOUT__LAYOUT_STRIPE) {
-		return (struct plex_position){ 0, offset_sectors, UINT64_MAX };
-	}
-
-	uint64_t width = plex->stripe_width;
-	uint64_t unit = offset_sectors / width, within = offset_sectors % width;
-
-	return (struct plex_position){ (uint32_t)(unit % plex->columns),
-				       unit / plex->columns * width + within, width - within };
-}
-
 /* Returns the descriptor of the disk with that index, or -errno. */
 static int disk_open(struct plex_reader *reader, size_t index)
 {
@@ -120,36 +107,21 @@ bool plex_reader_disk_is_accessible(const struct plex_reader *reader, uint8_t *b
 	return false;
 }
 
-static const Vx__Sd *subdisk_at(const Vx__Config *config, const Vx__Plex *plex,
-				struct plex_position position)
-{
-	for_each_subdisk_of (sd, config, plex) {
-		if (sd->column == position.column && sd->plex_offset <= position.offset_sectors &&
-		    position.offset_sectors - sd->plex_offset < sd->len) {
-			return sd;
-		}
-	}
-	return NULL;
-}
-
 int plex_read(struct plex_reader *reader, const Vx__Plex *plex, uint64_t offset_sectors,
 	      uint64_t length_sectors, uint8_t *out)
 {
 	for (uint64_t done = 0; done < length_sectors;) {
-		struct plex_position position = plex_position_of(plex, offset_sectors + done);
-		const Vx__Sd *sd = subdisk_at(reader->group->config, plex, position);
+		const struct subdisk_range range =
+			plex_locate(reader->group->config, plex, offset_sectors + done);
 
-		if (sd == NULL) {
+		if (range.sd == NULL) {
 			reader->failed_disk = "-";
 			return -ENXIO;
 		}
 
-		uint64_t within = position.offset_sectors - sd->plex_offset;
-		uint64_t part = MIN(length_sectors - done, position.length_sectors);
-
-		part = MIN(part, sd->len - within);
-
-		int error = subdisk_read(reader, sd, within, part, out + done * VX_SECTOR);
+		uint64_t part = MIN(length_sectors - done, range.length_sectors);
+		int error = subdisk_read(reader, range.sd, range.offset_sectors, part,
+					 out + done * VX_SECTOR);
 
 		if (error != 0) {
 			return error;

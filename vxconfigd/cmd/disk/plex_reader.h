@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "base/limits.h"
-#include "vxha.pb-c.h"
+#include "vxconfigd/metadata/volume/locate.h"
 
 struct plex_reader {
 	const Vx__GroupInfo *group;
@@ -43,13 +43,5 @@ int plex_read(struct plex_reader *reader, const Vx__Plex *plex, uint64_t offset_
 
 /* Returns true if failed_disk is still accessible. It reads the disk's label into the buffer. */
 bool plex_reader_disk_is_accessible(const struct plex_reader *reader, uint8_t *buffer);
-
-/* Where a sector of a plex lies in its column, and how many sectors follow it there. */
-struct plex_position {
-	uint32_t column;
-	uint64_t offset_sectors, length_sectors;
-};
-
-struct plex_position plex_position_of(const Vx__Plex *plex, uint64_t offset_sectors);
 
 #endif

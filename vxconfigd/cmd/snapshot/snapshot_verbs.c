@@ -15,6 +15,7 @@
 #include "base/id.h"
 #include "base/limits.h"
 #include "base/loop.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/request.h"
@@ -222,7 +223,7 @@ static int verb_wait(const struct run *run)
 	return exit_code;
 }
 
-/* ---- refresh and restore: a snapshot is reattached, and then taken again ---- */
+/* ---- refresh and restore ---- */
 
 /*
  * Returns true for a data plex of the snapshot that is not detached. If the snapshot does not
@@ -435,6 +436,35 @@ static int restore_remove_snapshot(const struct run *run, const Vx__Reply *befor
 	return exit_code;
 }
 
+/*
+ * V252: the plexes of a snapshot become mirrors of its origin only if the snapshot is to go. Every
+ * other restore is an instant one, for which the command waits if the snapshot is a break-off one.
+ */
+static int restore_from(const struct run *run, const Vx__Reply *before, const Vx__Vol *snapshot,
+			bool keep)
+{
+	const bool is_instant = restore_is_instant(origin_of(before, snapshot->name), snapshot) ||
+				request_attr(run->typed, "syncing") != NULL;
+	Vx__Request *request = command_request(run->command);
+
+	if (keep && !is_instant && !LIFE_MUTANT(V252_RESTORE)) {
+		request_add_attr(request, "syncing", "yes");
+	}
+
+	int exit_code = snapshot_take(run, request);
+
+	if (exit_code != 0 || !command_changes(run->command) || (keep && is_instant)) {
+		return exit_code;
+	}
+	if (keep) {
+		return command_is_background(run->command)
+			       ? 0
+			       : snapshot_wait_filled(run->io, request, request->operand[0]);
+	}
+	return is_instant ? restore_remove_snapshot(run, before, snapshot->name)
+			  : attaches_wait(run, request, before) ?: restore_remove_mirrors(run, before, snapshot->name);
+}
+
 static int verb_restore(const struct run *run)
 {
 	const char *name = request_attr(run->typed, "source");
@@ -460,19 +490,8 @@ static int verb_restore(const struct run *run)
 	if (exit_code == 0 && vol != NULL) {
 		exit_code = restore_cost_check(run->io, run->typed, before->group[0], vol);
 	}
-	exit_code = exit_code ?: verb_take(run);
-	if (vol != NULL &&
-	    (restore_is_instant(origin, vol) || request_attr(run->typed, "syncing") != NULL)) {
-		bool removes = exit_code == 0 && !keep && command_changes(run->command);
-
-		exit_code = removes ? restore_remove_snapshot(run, before, name) : exit_code;
-		proto_free(before);
-		return exit_code;
-	}
-	exit_code = exit_code ?: attaches_wait(run, run->typed, before);
-	if (exit_code == 0 && command_changes(run->command) && origin != NULL) {
-		exit_code = keep ? snapshot_retake(run, before, name, origin_of(before, name))
-				 : restore_remove_mirrors(run, before, name);
+	if (exit_code == 0) {
+		exit_code = vol != NULL ? restore_from(run, before, vol, keep) : verb_take(run);
 	}
 	proto_free(before);
 	return exit_code;

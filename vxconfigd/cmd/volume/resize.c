@@ -521,9 +521,15 @@ static int resize_volume(struct resize *resize)
 	if (exit_code == 0 && geteuid() != 0) {
 		exit_code = refuse(resize, "only root can resize a file system");
 	}
-	exit_code = exit_code ?: volume_resize(resize, true, &plan);
+	/* vxassist would advise an unmount, also of a file system that cannot shrink at all. */
+	if (exit_code == 0 && !is_shrink(resize)) {
+		exit_code = volume_resize(resize, true, &plan);
+	}
 	exit_code = exit_code ?: file_system_identify(resize);
 	exit_code = exit_code ?: file_system_check(resize);
+	if (exit_code == 0 && is_shrink(resize)) {
+		exit_code = volume_resize(resize, true, &plan);
+	}
 	exit_code = exit_code ?: steps_run(resize, plan);
 	if (exit_code == 0) {
 		result_print(resize);

@@ -14,6 +14,7 @@
 #include "vxconfigd/cmd/print/listing.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/volume/plex_compare.h"
+#include "vxconfigd/cmd/volume/plex_versions.h"
 
 #define VERIFY_GONE_TIMES 5 /* vxconfigd may know of its end before vxiod has told the result */
 
@@ -314,8 +315,7 @@ int verify_request(const struct tool_io *io, const struct command *command, cons
 			complain(io->err, request->tool, SAY_VERIFY_REWRITES, request->operand[0]);
 		}
 		if (verified->places > 0 && !verified->fix) {
-			exit_code = complain(io->err, request->tool, SAY_VERIFY_DIFFERS,
-					     request->operand[0]);
+			exit_code = plex_versions_ask(io, request, verified);
 		}
 	}
 	if (reply != NULL) {

@@ -70,13 +70,10 @@ int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, struct
 	return 0;
 }
 
-static const char *cache_volume_mismatch(const Vx__Config *config, const Vx__Vol *vol)
+static const char *cache_volume_mismatch(const Vx__Vol *vol)
 {
 	if (vol->store != NULL) {
 		return "it is in use as one already";
-	}
-	if (vol->linked != 0 || vol->snapshot_of != 0 || snapshot_first(config, vol) != NULL) {
-		return "it is a snapshot, or has snapshots";
 	}
 	return vol->len < COW_CACHE_MIN_SECTORS ? "it needs at least 192 KiB" : NULL;
 }
@@ -97,9 +94,9 @@ int plan_cache_make(struct plan_work *work)
 	if (error != 0) {
 		return error;
 	}
-	if (cache_volume_mismatch(work->after, vol) != NULL) {
+	if (cache_volume_mismatch(vol) != NULL) {
 		return plan_say(work, INSTANT_UNFIT, vol->name, "a cache volume",
-				cache_volume_mismatch(work->after, vol));
+				cache_volume_mismatch(vol));
 	}
 	if (value_or(&work->attrs.regionsize, COW_REGION_SECTORS) != COW_REGION_SECTORS) {
 		plan_warn(work, "regionsize= has no effect: a cache always has regions of 64 KiB");
@@ -198,9 +195,7 @@ int plan_cache_resize(struct plan_work *work)
 	request.verb = verb;
 	request.operand = operand;
 	work->request = &request;
-	work->flags.force = true;
 	error = plan_volume_resize(work);
-	work->flags = request_flags(original);
 	work->request = original;
 	return error;
 }

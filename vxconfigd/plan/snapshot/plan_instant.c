@@ -246,7 +246,7 @@ static int full_link(struct plan_work *work, Vx__Vol *vol, Vx__Vol *origin, bool
 	return plan_link_add_map(work, vol);
 }
 
-static const char *snapvol_mismatch(const Vx__Config *config, const Vx__Vol *vol,
+static const char *snapvol_mismatch(const struct plan_work *work, const Vx__Vol *vol,
 				    const Vx__Vol *origin)
 {
 	if (vol == origin) {
@@ -255,11 +255,8 @@ static const char *snapvol_mismatch(const Vx__Config *config, const Vx__Vol *vol
 	if (vol->store != NULL) {
 		return "it is a cache or map volume";
 	}
-	if (vol->snapshot_of != 0 || vol->link != NULL) {
-		return "it is a snapshot already (vxsnap refresh gives it new data)";
-	}
-	if (snapshot_first(config, vol) != NULL || vol->linked != 0) {
-		return "it has snapshots of its own";
+	if (vol->linked >= work->before->next_rid) {
+		return "the command names it twice";
 	}
 	return vol->sector_bytes != 0 && origin->sector_bytes != 0 &&
 			       vol->sector_bytes != origin->sector_bytes
@@ -274,9 +271,9 @@ static int full_make(struct plan_work *work, const struct tuple *tuple, Vx__Vol 
 	int error = plan_find_whole(work, tuple->snapvol, &vol)
 			    ?: switch_read(work, "syncing", tuple->syncing, &is_syncing);
 
-	if (error == 0 && snapvol_mismatch(work->after, vol, origin) != NULL) {
+	if (error == 0 && snapvol_mismatch(work, vol, origin) != NULL) {
 		error = plan_say(work, INSTANT_UNFIT, vol->name, "a full-sized snapshot",
-				 snapvol_mismatch(work->after, vol, origin));
+				 snapvol_mismatch(work, vol, origin));
 	}
 	return error ?: full_link(work, vol, origin, is_syncing);
 }
@@ -438,23 +435,36 @@ int plan_instant_restore(struct plan_work *work, Vx__Vol *origin, Vx__Vol *snaps
 	return error;
 }
 
+/* V252: -f salvages a snapshot whose origin is lost, and spoils no other. */
+static bool snapshot_can_be_filled(const struct plan_work *work, const Vx__Vol *vol)
+{
+	if (volume_is_restoring(vol) || !link_is_valid(work->after, vol->link)) {
+		return false;
+	}
+	for_each_part (part, work->after, config_vol_rid(work->after, vol->link->source_rid)) {
+		if (!plan_volume_has_source(work, part)) {
+			return false;
+		}
+	}
+	return true;
+}
+
 int plan_instant_dissociate(struct plan_work *work, Vx__Vol *vol)
 {
-	if (volume_is_cached(vol)) { /* As in VxVM, where this is the step before its removal. */
+	if (volume_is_cached(vol)) { /* V252: scripts for VxVM type this before the removal. */
 		plan_warn(work,
-			  "space-optimized snapshot %s has no data of its own, and is invalid now",
+			  "space-optimized snapshot %s needs its origin, so it stays a snapshot "
+			  "until it is removed",
 			  vol->name);
-		vol->link->fault = VX__LINK_FAULT__LINK_LOST;
-		vol->link->source_rid = 0;
-	} else if (work->flags.force) {
-		plan_warn(work,
-			  "volume %s was not filled, so it holds a mixture of old and new data",
-			  vol->name);
-		snapshot_end_tracking(work->after, vol);
-		plan_link_remove(work, vol);
-	} else {
+		return 0;
+	}
+	if (!work->flags.force || snapshot_can_be_filled(work, vol)) {
 		return plan_check_unlinked(work, vol);
 	}
+	plan_warn(work, "volume %s was not filled, so it holds a mixture of old and new data",
+		  vol->name);
+	snapshot_end_tracking(work->after, vol);
+	plan_link_remove(work, vol);
 	vol->restored = work->after->next_rid++;
 	plan_quiesce(work, vol->rid);
 	if (!volume_is_restoring(config_vol_rid(work->before, vol->rid))) {

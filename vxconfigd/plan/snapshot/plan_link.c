@@ -70,7 +70,8 @@ int plan_check_unlinked(struct plan_work *work, const Vx__Vol *vol)
 {
 	if (volume_is_cached(vol)) {
 		return plan_say(work, INSTANT_CACHED, vol->name,
-				"has no plexes, no length and no snapshots of its own");
+				"has no plexes, no length and no snapshots of its own; choose its "
+				"origin, or take a full-sized snapshot");
 	}
 	if (vol->link == NULL) {
 		return 0;
@@ -305,9 +306,11 @@ int plan_links_guard(struct plan_work *work, const Vx__Config *before, bool is_f
 		const Vx__Vol *stopped = vol != NULL ? link_stopped_need(work, vol) : NULL;
 
 		if (stopped != NULL) {
-			return stopped->rid == vol->rid ? plan_check_unlinked(work, vol)
-							: refuse_needed(work, stopped, vol,
-									", or stop its origin too");
+			return stopped->rid == vol->rid
+				       ? plan_check_unlinked(work, vol)
+				       : refuse_needed(work, stopped, vol,
+						       "; if you only want to stop it, stop its "
+						       "origin too");
 		}
 	}
 	for (size_t i = 0; i < count; i++) {

@@ -63,12 +63,6 @@ static int resize_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 			return plan_say(work, RESIZE_ATTACH, vol->name, plex->name);
 		}
 	}
-	/* VxVM asks for -f only where the usage type says that the volume holds a file system.
-	 * A utility of release 0.5.0 at its level 1 counts on the refusal for every type. */
-	if (len < vol->len && !work->flags.force &&
-	    (work->request->compat < 2 || strcmp(vol->usetype, "gen") != 0)) {
-		return plan_say(work, SHRINK_LOSES, vol->name, size_format_exact(len).text);
-	}
 	return 0;
 }
 

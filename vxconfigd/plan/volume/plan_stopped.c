@@ -7,7 +7,6 @@
 
 #include "base/format/cow_size.h"
 #include "base/mutant.h"
-#include "base/size.h"
 #include "vxconfigd/metadata/group/separation.h"
 #include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
@@ -235,17 +234,6 @@ int plan_stopped_dissociate_last(struct plan_work *work, Vx__Vol *vol, Vx__Plex 
 
 /* ---- vxvol set len= (V159) ---- */
 
-/* Returns false if the volume has no data plex, or if its content has never been in use. */
-static bool volume_may_hold_data(const Vx__Config *config, const Vx__Vol *vol)
-{
-	for_each_plex_of (plex, config, vol) {
-		if (plex_is_current(vol, plex) && plex_is_up_to_date(plex)) {
-			return true;
-		}
-	}
-	return volume_plexes(config, vol).current == 0 && !volume_is_plexless(config, vol);
-}
-
 static int length_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len)
 {
 	if (volume_dependency(vol) != NULL || vol->zeroing != 0) {
@@ -259,9 +247,6 @@ static int length_check(struct plan_work *work, const Vx__Vol *vol, uint64_t len
 			return plan_say(work, LENGTH_BEYOND_PLEX, vol->name,
 					(unsigned long long)plex->len, plex->name);
 		}
-	}
-	if (len < vol->len && !work->flags.force && volume_may_hold_data(work->after, vol)) {
-		return plan_say(work, SHRINK_LOSES, vol->name, size_format_exact(len).text);
 	}
 	return 0;
 }

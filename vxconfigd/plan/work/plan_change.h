@@ -13,6 +13,14 @@
 #include "vxconfigd/metadata/setback.h"
 #include "vxha.pb-c.h"
 
+/* V251: what the master has found in a volume or a plex. */
+struct plan_content {
+	uint64_t rid;
+	int error; /* not 0: it could not be read */
+	char words[96]; /* "an XFS file system"; "": it has no known signature */
+	char identity[80]; /* the type and the UUID */
+};
+
 struct plan_env {
 	const char *node, *host, *cluster; /* where it runs; cluster "" = not in a cluster */
 	uint64_t now_s; /* wall clock: for dgid and creation times */
@@ -26,6 +34,9 @@ struct plan_env {
 	heartbeat_of_disk *heartbeat_of; /* NULL: no failed plex is proven to be unchanged (V78) */
 	void *heartbeat_ctx;
 	struct owner_index owners; /* of the configuration that is planned on, or zeroed */
+	const struct plan_content *content;
+	size_t content_count;
+	bool waives_content; /* The plan is made only to ask the nodes for users (V250). */
 };
 
 struct plan {
@@ -52,6 +63,7 @@ struct plan {
 	char *label_disk[VX_DISKS_MAX];
 	size_t label_disk_count;
 	bool label_clear;
+	uint64_t unsearched_rid; /* not 0: it must be made again, with the content of that record in plan_env */
 	bool flush; /* CHANGE: those labels and all configuration copies are written, even if nothing changes */
 };
 

@@ -50,7 +50,7 @@ also 'vxprint -m -g dg1 vol | grep restore=' 'has "^ restore=on$"'
 also 'vxsnap -g dg1 syncresume vol && vxsnap -g dg1 syncwait vol && vxprint -m -g dg1 vol | grep restore=' \
 	'has "^ restore=off$"; says vol "fourth vol"; says L_vol_ "fourth vol"'
 also_refused 'vxcache -g dg1 stop LOvol_' 'L_vol_'
-also 'vxsnap -g dg1 dis L_vol_' 'not on b head -c 1 /dev/vx/rdsk/dg1/L_vol_; says vol "fourth vol"'
+also 'vxsnap -g dg1 dis L_vol_' 'says L_vol_ "fourth vol"; says vol "fourth vol"'
 also 'vxedit -g dg1 -rf rm L_vol_' 'no_record L_vol_'
 also 'vxsnap -g dg1 dis L_vol_; echo $?' 'is 2'
 also 'vxcache -g dg1 stop LOvol_' 'not record "^co LOvol_ LVvol_ ENABLED"'
