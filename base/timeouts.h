@@ -77,6 +77,7 @@
 #define VX_CHECK_CONF_MS 5000	  /* ... then vxha.conf and the names of its disks */
 #define VX_FENCE_LOOK_MS 1000	  /* between two looks whether a fencing is under way */
 #define VX_FENCE_SURVEY_MS 2000	  /* R39: between two surveys while I/O goes on during a fencing */
+#define VX_FENCE_OVERDUE_MS 60000 /* Pacemaker's default stonith-timeout: after it a confirmation by hand is advised */
 #define VX_FENCE_STUCK_MS 90000	  /* a fencing under way for so long: its originator is gone */
 #define VX_FENCE_APART_MS 2000	  /* the other nodes tell a fencer that was apart what is under way; again after a stall */
 #define VX_FENCE_ASK_MS 8000	  /* nothing pending or done by then: Pacemaker is held up, the fencer is told */

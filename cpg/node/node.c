@@ -254,6 +254,14 @@ bool node_is_uncovered(const struct node *node, uint32_t nodeid)
 	return false;
 }
 
+bool node_fencing_is_overdue(const struct node *node, uint32_t nodeid)
+{
+	const struct timeline_entry *last = timeline_last(&node->timeline);
+
+	return node_is_uncovered(node, nodeid) || !names_is_listed(&node->names, nodeid) ||
+	       (last != NULL && timeline_fence_ms(last, clock_us()) >= VX_FENCE_OVERDUE_MS);
+}
+
 static void fx_ask_fence(struct node *node, uint32_t nodeid, bool again)
 {
 	const char *name = node_name(node, nodeid);
@@ -267,17 +275,17 @@ static void fx_ask_fence(struct node *node, uint32_t nodeid, bool again)
 	}
 	if (!names_is_listed(&node->names, nodeid)) { /* R24: its machine may have another job by now */
 		log_err("node=%s (id %u) was a member and is no longer in corosync.conf, so it is not "
-			"fenced automatically. If it is off: pcs stonith confirm %s",
+			"fenced automatically; " NODE_CONFIRM_ADVICE,
 			name, nodeid, name);
 		return;
 	}
 	if (names_is_unresolved(&node->names, nodeid)) {
 		node_names_refresh(node); /* for the next request */
 	}
-	if (again) {
-		log_warning("node=%s: I/O waits for the fencing of that node. If it is off and cannot be fenced: pcs "
-			    "stonith confirm %s",
-			    name, name);
+	if (again && node_fencing_is_overdue(node, nodeid)) {
+		log_warning("node=%s: I/O waits for the fencing of that node, which is overdue; " NODE_CONFIRM_ADVICE, name, name);
+	} else if (again) {
+		log_warning("node=%s: I/O waits for the fencing of that node", name);
 	}
 	rc = again ? pacemaker_fence(node->pacemaker, name, node_is_split_from(node, nodeid))
 		       : pacemaker_terminate(node->pacemaker, name);
@@ -544,7 +552,7 @@ static void node_on_uncovered(void *ctx, const char *name, bool certain, const c
 			name, reason);
 	} else {
 		log_err("node=%s was fenced, but the fencing does not count: %s. Then fence it again (pcs stonith "
-			"fence %s); or switch it off and type pcs stonith confirm %s", name, reason, name, name);
+			"fence %s), or " NODE_CONFIRM_ADVICE, name, reason, name, name);
 		snprintf(uncovered->reason, sizeof(uncovered->reason), "%s", reason);
 		if (!node_is_uncovered(node, nodeid) && uncovered->count < VX_NODES_MAX) {
 			uncovered->nodeid[uncovered->count++] = nodeid;

@@ -98,6 +98,7 @@ static void adm_describe(struct node *node, char out[VX_REASON_MAX])
 	uint32_t unfenced[VX_NODES_MAX], coordinator = view_follows(node->core);
 	size_t count = view_unfenced(node->core, unfenced), length;
 	const char *waits = view_io_runs(node->core) ? ": some volumes go on, and the rest waits for" : ": I/O stands still and waits for";
+	const char *overdue = NULL;
 	bool uncovered = false;
 
 	view_describe(node->core, out);
@@ -110,10 +111,13 @@ static void adm_describe(struct node *node, char out[VX_REASON_MAX])
 		const char *name = node_name(node, unfenced[i]);
 
 		length = strlen(out);
-		snprintf(out + length, VX_REASON_MAX - length,
-			 "%s node %s to be fenced (it is off, and cannot be fenced? pcs stonith confirm %s)",
-			 i == 0 ? waits : ", and", name, name);
+		snprintf(out + length, VX_REASON_MAX - length, "%s node %s to be fenced", i == 0 ? waits : ", and", name);
 		uncovered |= node_is_uncovered(node, unfenced[i]);
+		overdue = overdue == NULL && node_fencing_is_overdue(node, unfenced[i]) ? name : overdue;
+	}
+	if (overdue != NULL) {
+		length = strlen(out);
+		snprintf(out + length, VX_REASON_MAX - length, " (if node %s cannot be fenced, " NODE_CONFIRM_ADVICE ")", overdue, overdue);
 	}
 	if (uncovered) {
 		length = strlen(out);

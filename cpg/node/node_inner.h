@@ -258,6 +258,9 @@ const char *node_addr(void *ctx, uint32_t nodeid);
 const char *node_self_name(const struct node *node);
 void node_abort(struct node *node, const char *reason);
 void node_fencing_ask(struct node *node);
+/* Returns true if the fencing of that node cannot succeed, or has taken too long. Only then is this advice given. */
+bool node_fencing_is_overdue(const struct node *node, uint32_t nodeid);
+#define NODE_CONFIRM_ADVICE "switch it off, and only then type pcs stonith confirm %s: confirming a node that runs corrupts the volumes"
 /* Returns true if a fencing of that node proved nothing, and another one would not either (R26). */
 bool node_is_uncovered(const struct node *node, uint32_t nodeid);
 /* Reads Pacemaker's node names again, unless vxha runs without Pacemaker (R24). */

@@ -17,7 +17,7 @@ check "the power switch is out of order" on "$master" pcs stonith disable fence 
 lab autoboot off
 inject "node $victim loses power" lab crash "$victim"
 wait_writers "$victim"
-wait_for 60 "the coordinator says whom it waits for, and what helps" \
+wait_for 120 "the coordinator says whom it waits for, and what helps once the fencing is overdue" \
 	output_has "waits for node $victim to be fenced .*pcs stonith confirm $victim" on "$master" vxclustadm nodestate
 wait_for 5 "the other node says who knows" \
 	output_has "^reconfig: stopped: node $master coordinates" on "$other" vxclustadm nodestate
