@@ -535,6 +535,14 @@
 	X(V234_READ, "a read of an exclusive volume that has just become free returns when the device is writable") \
 	X(V101_KEEP, "the cached writes of a container reach the volume") \
 	X(V101_DIRTY, "no other node gets a volume for which this one has cached writes") \
+	X(V240_READ, "new space reads as zeroes before the pass has reached it") \
+	X(V240_WRITE, "a write to new space waits for the pass") \
+	X(V241_PLEX, "a plex that is detached during the pass lacks the zeroes") \
+	X(V241_COLUMN, "a growth zeroes what the subvolumes had beyond the end of their volume") \
+	X(V241_AGAIN, "a growth zeroes what was written to blank space before a shrink") \
+	X(V242_WAIT, "I/O to blank space waits for its zeroes") \
+	X(V243_MARKS, "no mark covers blank space that is not zeroed") \
+	X(V244_PLEX, "a pass ends when its volume gets a plex with data") \
 	X(V211_FROZEN, "a suspended volume is flushed") \
 	X(V211_IDLE, "an idle mirror without a log is flushed") \
 	X(V212_READ, "a plex on which a write has failed is not read") \

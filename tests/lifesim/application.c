@@ -78,7 +78,7 @@ static void range_begin(const struct access *range, uint32_t stamp, uint8_t *dat
 		if (block->maybe_count < MODEL_MAYBE_MAX) {
 			block->maybe[block->maybe_count++] = stamp;
 		} else {
-			block->known = false;
+			block->known = block->is_new = false;
 		}
 	}
 }
@@ -95,6 +95,8 @@ static void range_succeed(const struct access *range, uint32_t stamp, const uint
 			evaluates(READ, block->known);
 			model_check_block(range->volume, range->first + i,
 					  data + (size_t)i * VX_BLOCK, what);
+			model_check_new(range->volume, range->first + i,
+					data + (size_t)i * VX_BLOCK);
 		} else if (!range->volume->forfeits) {
 			const uint64_t since_us = block->known || block->may_be_older
 							  ? block->since_us
@@ -216,6 +218,7 @@ static int range_transfer(const struct access *range)
 		volume->block[i].user = NULL;
 		/* The write may have come before or after the change of the content. */
 		volume->block[i].known &= !range_changes(range) || generation == volume->generation;
+		volume->block[i].is_new &= !range_changes(range) || error != 0;
 	}
 	free(io.data);
 	return error != -EOPNOTSUPP ? error : 0;

@@ -203,7 +203,7 @@ void checks_play_copies(const struct step *step)
 	checks_copies();
 }
 
-/* V116: the model accepts any data in a block that was never written, and this does not. */
+/* V116: the model checks only what reads of new space return, and this checks the plexes. */
 void checks_play_zeroes(const struct step *step)
 {
 	static const uint8_t zeroes[VX_BLOCK];

@@ -6,6 +6,7 @@
 
 #include "base/model/backup_tags.h"
 #include "base/format/cow_size.h"
+#include "base/format/map_size.h"
 #include "base/limits.h"
 #include "base/proto.h"
 #include "tests/lifesim/absences.h"
@@ -75,6 +76,7 @@ static void model_forget_from(struct model_volume *volume, uint32_t first)
 {
 	for (uint32_t i = first; i < MODEL_BLOCKS_MAX; i++) {
 		volume->block[i].known = volume->block[i].may_be_older = false;
+		volume->block[i].is_new = false;
 	}
 	volume->generation++;
 }
@@ -89,7 +91,7 @@ void model_age(struct model_volume *volume, uint64_t earliest_us)
 	for (struct model_block *at = volume->block; at < volume->block + MODEL_BLOCKS_MAX; at++) {
 		at->may_be_older = (at->known || at->may_be_older) &&
 				   !exempts(YOUNG_DATA, at->since_us >= earliest_us);
-		at->known = false;
+		at->known = at->is_new = false;
 	}
 	volume->generation++;
 }
@@ -181,6 +183,25 @@ bool model_allows_block(const struct model_volume *volume, uint32_t index, const
 	       (allowed && memcmp(data, data + sizeof(word), VX_BLOCK - sizeof(word)) == 0);
 }
 
+void model_check_new(const struct model_volume *volume, uint32_t index, const uint8_t *data)
+{
+	static const uint8_t zeroes[VX_BLOCK];
+	const struct model_block *block = &volume->block[index];
+	uint32_t word[2];
+
+	memcpy(word, data, sizeof(word));
+
+	bool is_allowed = memcmp(data, zeroes, VX_BLOCK) == 0;
+
+	for (size_t i = 0; i < block->maybe_count; i++) {
+		is_allowed |= word_is_of_write(word, block->maybe[i], index);
+	}
+	if (evaluates(NEW, block->is_new) && !is_allowed) {
+		world_fail("NEW block %u of %s was never written, and has write %u of block %u",
+			   index, volume->vol->name, word[0], word[1]);
+	}
+}
+
 void model_check_block(const struct model_volume *volume, uint32_t index, const uint8_t *data,
 		       const char *what)
 {
@@ -216,6 +237,7 @@ static void volume_copy(struct model_volume *to, const struct model_volume *from
 		to->block[i].cached_us = 0; /* V139: a point in time is durable. */
 		to->block[i].since_us = world.now_us;
 		to->block[i].known &= user == NULL; /* Its write may land after the restore. */
+		to->block[i].is_new &= user == NULL;
 	}
 	to->writers |= from->writers;
 	to->was_written = false;
@@ -311,6 +333,54 @@ static bool volume_gets_other_disk(const struct model_volume *volume, const Vx__
 	return false;
 }
 
+/* Only the records tell a new volume with zeroes from one that was asked to keep the old bytes. */
+static bool volume_is_made_with_zeroes(const Vx__Config *config, const Vx__Vol *vol)
+{
+	bool has_zeroes = false;
+
+	for_each_part (part, config, vol) {
+		has_zeroes |= part->new_space != NULL;
+	}
+	return has_zeroes && vol->rid >= model.config->next_rid;
+}
+
+static bool volume_loses_blank_space(const struct model_volume *volume, const Vx__Config *config)
+{
+	for_each_part (old, volume->records, volume->vol) {
+		const Vx__Vol *part = config_vol_rid(config, old->rid);
+
+		if (old->blank != 0 && part != NULL &&
+		    (part->maps != old->maps || !volume_has_maps(config, part))) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void volume_follow_new_space(struct model_volume *volume, const Vx__Config *config,
+				    const Vx__Vol *vol, uint32_t blocks)
+{
+	if (model.starts_over || model.goes_back || vol->store != NULL) {
+		return;
+	}
+
+	const bool is_known = volume->records != NULL;
+	const bool gains_zeroes = is_known ? volume_is_started(volume->vol) &&
+						     vol->restored == volume->vol->restored &&
+						     vol->link == NULL && !volume->forfeits
+					   : volume_is_made_with_zeroes(config, vol);
+
+	if (exempts(BLANK_WITHOUT_MAPS, is_known && volume_loses_blank_space(volume, config))) {
+		for (uint32_t i = 0; i < volume->blocks; i++) {
+			volume->block[i].is_new = false;
+		}
+	}
+	for (uint32_t i = volume->blocks; gains_zeroes && i < blocks; i++) {
+		volume->block[i].is_new = true;
+		volume->block[i].maybe_count = 0;
+	}
+}
+
 static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
 {
 	struct model_volume *volume = model_find(vol->rid);
@@ -341,6 +411,7 @@ static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
 	if (blocks != volume->blocks) {
 		model_forget_from(volume, blocks);
 	}
+	volume_follow_new_space(volume, config, vol, blocks);
 	volume->was_filling |= vol->link != NULL && !volume_is_cached(vol);
 	volume->blocks = blocks;
 	volume->records = config;

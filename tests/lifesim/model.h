@@ -15,6 +15,7 @@
 
 struct model_block {
 	bool known;
+	bool is_new;	   /* It is not known, but is new space that no write has succeeded in. */
 	bool is_own;	   /* It was written to this volume, and is not shown through a link. */
 	bool may_be_older; /* It is not known, but holds one of the writes that it has ever held. */
 	uint64_t since_us; /* It has held such a write since then. */
@@ -86,6 +87,8 @@ size_t model_known_blocks(const struct model_volume *volume, uint32_t from_block
 
 void model_fill_block(uint8_t *data, uint32_t stamp, uint32_t index);
 bool model_allows_block(const struct model_volume *volume, uint32_t index, const uint8_t *data);
+/* V240: ends the run if a read of new space has returned old bytes. */
+void model_check_new(const struct model_volume *volume, uint32_t index, const uint8_t *data);
 /* Ends the run unless the data is what the block may hold. what begins the message. */
 void model_check_block(const struct model_volume *volume, uint32_t index, const uint8_t *data,
 		       const char *what);

@@ -138,6 +138,9 @@ void player_run(struct script *script, void (*draw)(void), void (*record)(const 
 	random_seed(FOR_IDS, head->first_delays);
 	random_seed(FOR_APPLICATIONS, head->applications);
 	san_create((unsigned int)head->disks);
+	if ((head->features & WITH_USED) != 0) {
+		san_fill();
+	}
 	san.disk[1].ignores_holes = (head->features & WITH_HOLES_IGNORED) != 0;
 	world.copies_ahead_early = (head->features & WITH_AHEAD) != 0;
 	world.hands_over_early = (head->features & WITH_HANDOVERS) != 0;

@@ -23,6 +23,7 @@
 
 #define PAGE_BLOCKS 8 /* the unit in which a thin pool allocates space */
 
+#define FORMER_BYTE 0x5e
 #define FDS_MAX 1024
 #define LABEL_ID_OFFSET 32
 #define LATE_LANDING_US (5 * MS) /* A write of a process that has ended may land for so long. */
@@ -152,6 +153,17 @@ WRAP(int, udid_of_fd, int fd, char *out_udid)
 WRAP(bool, udid_is_global, const char *udid)
 {
 	return udid[0] != '\0';
+}
+
+void san_fill(void)
+{
+	const size_t first = DISK_PUBLIC_OFFSET / VX_BLOCK;
+
+	for (struct san_disk *disk = san.disk; disk < san.disk + san.disk_count; disk++) {
+		memset(disk->bytes + DISK_PUBLIC_OFFSET, FORMER_BYTE,
+		       DISK_BYTES - DISK_PUBLIC_OFFSET);
+		memset(disk->is_used + first, true, sizeof(disk->is_used) - first);
+	}
 }
 
 /* ---- transfers ---- */

@@ -54,6 +54,8 @@ struct san_io {
 
 /* Makes the disks, and an empty file for each, which the daemons find and open. */
 void san_create(unsigned int disk_count);
+/* Gives the public regions the bytes of a former user. */
+void san_fill(void);
 struct san_disk *san_disk_at_path(const char *path);
 /* Returns the disk whose label has this id, or NULL. */
 struct san_disk *san_disk_with_id(const char *diskid);

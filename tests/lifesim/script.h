@@ -13,7 +13,7 @@
 /* The bits follow the order of the words. */
 #define FEATURE_WORDS \
 	"shared takeover sites relayout repairs moves holes-ignored handovers local ioship " \
-	"reservations fencings ahead mixed devices"
+	"reservations fencings ahead mixed devices used"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,
@@ -30,6 +30,7 @@ enum script_feature {
 	WITH_AHEAD = 1 << 12,
 	WITH_MIXED = 1 << 13,
 	WITH_DEVICES = 1 << 14,
+	WITH_USED = 1 << 15,
 };
 
 #define HOST_WORDS "a b c master slave"

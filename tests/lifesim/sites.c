@@ -221,6 +221,7 @@ static void volume_check_return(struct host *host, size_t index, size_t name)
 	for (uint32_t i = 0; i < volume->blocks; i++) {
 		volume->block[i] = held->block[i];
 		volume->block[i].known &= i < held->blocks && !held->forfeits;
+		volume->block[i].is_new = false;
 		volume->block[i].user = NULL;
 	}
 	volume->forfeits = false;

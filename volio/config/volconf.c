@@ -13,6 +13,7 @@
 #include "base/format/drl_size.h"
 #include "base/errors.h"
 #include "base/format/map_size.h"
+#include "base/model/new_space.h"
 
 struct volconf_build {
 	const struct volconf_index *index;
@@ -353,6 +354,26 @@ static int volconf_read_maps(struct volconf_build *build)
 	return 0;
 }
 
+static int volconf_read_new_space(struct volconf_build *build)
+{
+	const Vx__Vol *vol = build->vol;
+	const Vx__NewSpace *space = vol->new_space;
+	struct volconf *conf = build->conf;
+
+	if (volume_awaits_pass(build->index->config, vol) && !vol->layered) {
+		if (space->first >= space->end || space->end > vol->len) {
+			return volconf_refuse(build, -VX_E_INVAL, "invalid new space", "");
+		}
+		conf->pass = (struct volconf_pass){ space->number, space->first * VX_SECTOR, space->end * VX_SECTOR };
+	}
+	if (volume_zeroes_on_demand(build->index->config, vol) && volconf_has_maps(conf) &&
+	    conf->maps.blank_from < conf->length) {
+		conf->chunks = blank_chunks_create(conf->region_bytes, conf->regions, conf->maps.blank_from);
+		return conf->chunks != NULL ? 0 : -ENOMEM;
+	}
+	return 0;
+}
+
 static int volconf_read_link(struct volconf_build *build)
 {
 	const Vx__Vol *vol = build->vol;
@@ -548,7 +569,7 @@ static int volconf_fill(struct volconf_build *build)
 					      conf->plex[i].name);
 		}
 	}
-	return 0;
+	return volconf_read_new_space(build);
 }
 
 int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_disk_fn *find,
@@ -623,6 +644,7 @@ void volconf_free(struct iodisk_set *set, struct volconf *conf)
 	free(conf->subdisk);
 	free(conf->unreadable);
 	free(conf->writable);
+	free(conf->chunks);
 	free(conf);
 }
 

@@ -15,6 +15,7 @@
 #include "base/format/checksum_size.h"
 #include "base/limits.h"
 #include "base/format/sector_ranges.h"
+#include "volio/config/blank_chunks.h"
 #include "volio/config/iodisk.h"
 #include "volio/config/layout.h"
 #include "volio/config/pace.h"
@@ -56,6 +57,11 @@ struct volconf_maps {
 	uint64_t blank, blank_from, blank_since; /* V116 */
 	uint64_t written_in; /* V175 */
 	uint64_t fine_offset, fine_end; /* V180: the place of the fine map in a log plex that is so long */
+};
+
+/* V240: the range that a pass with this number is to zero. All zeroes: there is none. */
+struct volconf_pass {
+	uint64_t number, first, end;
 };
 
 /* The checksums of the verification that is under way (V176). All zeroes: it has none. */
@@ -137,6 +143,8 @@ struct volconf {
 	uint32_t regions;      /* 0: one plex, nothing to keep equal, and none that was detached lately */
 	uint64_t since;	       /* generation of changes that the log keeps (V38), or the id of its change maps; 0: none */
 	struct volconf_maps maps;
+	struct volconf_pass pass;
+	struct blank_chunks *chunks; /* V242; NULL: no I/O waits for blank space */
 	struct volconf_checksums checksums; /* main thread and workers */
 	struct sector_ranges *unreadable; /* V98; NULL: none */
 	uint64_t linked;	    /* Vol.linked */

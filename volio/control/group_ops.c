@@ -276,12 +276,16 @@ static void format_recover(struct format *format, const struct volume *volume, u
 	bool known = volume != NULL && volume->maps_ready && volume->map != NULL &&
 		     volume->conf->regions == regions;
 	bool equal = volume != NULL && volume->conf->regions == 0; /* one plex */
+	bool grows = volume != NULL && volume->maps_ready && volume->map != NULL && volume->conf->regions > 0 &&
+		     volume->conf->logs == 0 && volume->conf->length < format->conf->length;
 
 	format->recover = bits_new(regions);
 	if (format->recover == NULL) {
 		log_bug("out of memory");
 	}
-	if (format->dirty || (volume != NULL && !known && !equal)) {
+	if (grows && !format->dirty) { /* V245 */
+		reshape_map(volume->conf, volume->map, format->conf, format->recover);
+	} else if (format->dirty || (volume != NULL && !known && !equal)) {
 		bits_put_all(format->recover, regions, true);
 	} else if (known) {
 		bits_or(format->recover, volume->map, regions);

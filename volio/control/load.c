@@ -418,7 +418,7 @@ static void load_change(struct load *load, struct load_entry *entry)
 
 	volume->equal = false;
 	entry->reread = reshape && entry->conf->logs > 0; /* V33 */
-	if (entry->reread && reshape_is_of_regions(volume->conf, entry->conf)) {
+	if (entry->reread && (volume->conf->logs == 0 || reshape_is_of_regions(volume->conf, entry->conf))) {
 		volume->maps_ready = false; /* the whole log was written anew */
 	} else if (entry->reread && volume->map != NULL) {
 		bits_put(volume->map, entry->conf->regions - 1, true); /* RESUME reads it too */

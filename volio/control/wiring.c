@@ -15,6 +15,8 @@
 #include "volio/resync/differs.h"
 #include "volio/resync/sync.h"
 #include "volio/resync/task.h"
+#include "volio/resync/zero_demand.h"
+#include "volio/resync/zero_pass.h"
 #include "volio/volume/volume.h"
 
 static void wiring_on_all_connected(struct iod *iod)
@@ -28,6 +30,7 @@ static void wiring_on_all_connected(struct iod *iod)
 static void wiring_on_removing(struct volume *volume)
 {
 	sync_stop(volume);
+	zero_pass_stop(volume);
 	instant_on_removing(volume);
 }
 
@@ -35,6 +38,7 @@ static void wiring_on_resumed(struct volume *volume)
 {
 	saver_on_resumed(volume);
 	sync_retry(volume);
+	zero_pass_on_resumed(volume);
 	instant_on_resumed(volume);
 }
 
@@ -114,6 +118,7 @@ static const struct volume_ops volume_ops = {
 	.resumed = wiring_on_resumed,
 	.freed = task_forget,
 	.bad_block = bad_block_mend,
+	.wants_zeroes = zero_demand_ask,
 	.out_of_sync = differs_on_stuck,
 	.deferral = instant_on_deferral,
 	.group_idle = suspensions_go_on,

@@ -17,6 +17,7 @@
 #include "volio/engine/distrust.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/stranded.h"
+#include "volio/engine/zero_wait.h"
 
 static void gate_show(struct vio *vio)
 {
@@ -103,7 +104,7 @@ void gate_admit(struct io_request *request)
 
 bool io_is_waiting(const struct io_request *request)
 {
-	return request->state == IO_GATE || request->state == IO_STRANDED;
+	return request->state == IO_GATE || request->state == IO_STRANDED || request->state == IO_ZERO_WAIT;
 }
 
 bool io_withdraw(struct io_request *request, int error)
@@ -113,7 +114,11 @@ bool io_withdraw(struct io_request *request, int error)
 	if (!io_is_waiting(request)) {
 		return false;
 	}
-	TAILQ_REMOVE(request->state == IO_GATE ? &vio->gate : &vio->stranded, request, link);
+	struct io_request_list *list = request->state == IO_GATE     ? &vio->gate :
+				       request->state == IO_STRANDED ? &vio->stranded :
+								       &vio->zero_waiting;
+
+	TAILQ_REMOVE(list, request, link);
 	request->state = IO_FRONT;
 	request->done(request, error);
 	return true;
@@ -165,6 +170,9 @@ static void gate_release(struct vio *vio, uint32_t holds)
 		vio->shown_freezes++;
 		vio->shown_frozen_us += vio->lane->now_us - vio->held_us;
 		vio->held_us = 0;
+	}
+	if (vio->hold == 0) {
+		zero_wait_retry(vio);
 	}
 	gate_open(vio);
 }

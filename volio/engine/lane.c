@@ -13,6 +13,7 @@
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
 #include "volio/engine/stranded.h"
+#include "volio/engine/zero_wait.h"
 
 #define LANE_RING_ENTRIES 1024
 #define LANE_FEW_LEGS 4 /* at one time: who works so waits for one request after the other */
@@ -38,6 +39,7 @@ static void lane_on_tick(struct ring_op *op, int result)
 		io_expire_parked(vio);
 		copy_tick(vio);
 		stranded_tick(vio);
+		zero_wait_tick(vio);
 	}
 }
 

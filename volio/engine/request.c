@@ -21,6 +21,7 @@
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
 #include "volio/engine/stranded.h"
+#include "volio/engine/zero_wait.h"
 
 static bool io_is_zeroing(enum io_kind kind)
 {
@@ -109,7 +110,7 @@ bool io_is_blank(const struct io_request *request)
 	const struct vio *vio = request->vio;
 	const struct volconf_maps *maps = &vio->conf->maps;
 
-	return maps->blank != 0 && request->end > maps->blank_from - maps->blank_from % maps->grain_bytes &&
+	return maps->blank != 0 && vio->conf->chunks == NULL && request->end > maps->blank_from - maps->blank_from % maps->grain_bytes &&
 	       vio->recover_count > 0 && !io_is_recovered(vio, request->start, request->end);
 }
 
@@ -167,6 +168,9 @@ int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_the
 static void io_read_done(struct io_request *request)
 {
 	request->data = request->buffer + (request->offset - request->start);
+	if (request->error == 0) {
+		zero_wait_mask_read(request);
+	}
 	io_end(request, request->error);
 }
 
@@ -341,7 +345,7 @@ static void io_locked(struct io_request *request)
 		return;
 	}
 	if (request->block != vio->conf->block || request->end > vio->conf->length ||
-	    vio->conf->plexes == 0 || vio->column != NULL || io_needs_unreadable(request)) {
+	    vio->conf->plexes == 0 || vio->column != NULL || io_needs_unreadable(request) || zero_wait_is_due(request)) {
 		io_restart(request);
 		return;
 	}
@@ -463,6 +467,10 @@ void io_start(struct io_request *request)
 	if (!io_shape(request, vio->conf->block)) {
 		request->state = IO_FRONT;
 		request->done(request, 0);
+		return;
+	}
+	if (zero_wait_is_due(request)) {
+		zero_wait_begin(request);
 		return;
 	}
 	request->cursor = request->start;
@@ -697,7 +705,7 @@ void io_fail_waiting(struct vio *vio)
 	struct range_lock *lock, *next;
 	struct io_request *request;
 
-	while ((request = TAILQ_FIRST(&vio->stranded)) != NULL ||
+	while ((request = TAILQ_FIRST(&vio->stranded)) != NULL || (request = TAILQ_FIRST(&vio->zero_waiting)) != NULL ||
 	       (request = TAILQ_FIRST(&vio->gate)) != NULL) {
 		(void)io_withdraw(request, vio->dead);
 	}

@@ -10,6 +10,7 @@
 #include "base/mutant.h"
 #include "volio/config/disk_transfer.h"
 #include "volio/engine/engine.h"
+#include "volio/engine/zero_wait.h"
 
 int vio_create(struct lane *lane, const struct volconf *conf, uint32_t hold, void *owner,
 	       void (*trouble)(struct mail *mail), void (*stuck)(struct mail *mail),
@@ -35,6 +36,7 @@ int vio_create(struct lane *lane, const struct volconf *conf, uint32_t hold, voi
 	TAILQ_INIT(&vio->lease.flushes);
 	TAILQ_INIT(&vio->stranded);
 	TAILQ_INIT(&vio->parked);
+	TAILQ_INIT(&vio->zero_waiting);
 	TAILQ_INIT(&vio->marking);
 	TAILQ_INIT(&vio->splitting);
 	TAILQ_INIT(&vio->transfers);
@@ -89,7 +91,11 @@ void vio_set_conf(struct vio *vio, const struct volconf *conf)
 		vio->owes_flush_error = vio->conf->plexes > 0 && vio_has_lost_cache(vio) && !LIFE_MUTANT(V191_REATTACH);
 		vio->cached_us = vio->lane->now_us;
 	}
+	if (conf->chunks != NULL && vio->conf->chunks != NULL && conf->maps.blank == vio->conf->maps.blank) {
+		blank_chunks_inherit(conf->chunks, vio->conf->chunks);
+	}
 	vio->conf = conf;
+	zero_wait_note_progress(vio);
 	vio->late_until_us = 0;
 }
 

@@ -46,6 +46,7 @@ enum io_state {
 	IO_BELOW,  /* of a layered volume: its parts are requests of the subvolumes (V53) */
 	IO_PARKED, /* failed on a plex or the log, waits for another configuration (V7) */
 	IO_STRANDED, /* waits for the disks to come back (V55) */
+	IO_ZERO_WAIT, /* waits until new space holds zeroes (V240, V242) */
 	IO_DEFERRAL,   /* the main thread has it (V131) */
 };
 
@@ -131,6 +132,7 @@ enum trouble_kind {
 	TROUBLE_STRANDED, /* of no plex: are all disks away (V55)? */
 	TROUBLE_REWRITTEN, /* a write has reached sectors that are listed as unreadable (V98) */
 	TROUBLE_LATE, /* of no plex: the disks are to be probed (V170) */
+	TROUBLE_BLANK, /* of no plex: the owner is to be asked for zeroes (V242) */
 	TROUBLE_KINDS,
 };
 
@@ -183,7 +185,9 @@ struct vio {
 	bool retry;   /* the configuration changed: parked requests run again when the gate opens */
 	bool opening; /* the queue at the gate is being let go */
 	uint32_t in_flight; /* issued requests, log writes, copies */
-	struct io_request_list gate, parked, marking, stranded;
+	struct io_request_list gate, parked, marking, stranded, zero_waiting;
+	uint32_t zero_wait_ticks;	/* since the zeroing that they wait for last made progress */
+	bool has_zero_timeout;		/* ... and some of them have failed for that */
 	struct vio **column;		/* of a layered one: VX_SUBDISKS_MAX subvolumes, or NULL each */
 	struct io_request_list splitting; /* ... whose parts are not all handed down yet */
 	bool splits;			/* ... which is just being done */
@@ -270,7 +274,7 @@ void vio_wait(struct vio *vio, struct vio_waiter *waiter);
 void vio_unwait(struct vio *vio, struct vio_waiter *waiter);
 /* Hands a request over; done() is called exactly once, perhaps before this returns. */
 void io_submit(struct io_request *request);
-/* Is it at the gate, or stranded? Then nothing of it is on its way to a disk. */
+/* Is it at the gate, stranded, or waiting for zeroes? Then nothing of it is on its way to a disk. */
 bool io_is_waiting(const struct io_request *request);
 /* Ends such a request. false: it is none. */
 bool io_withdraw(struct io_request *request, int error);

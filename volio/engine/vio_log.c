@@ -25,6 +25,7 @@
 #include "volio/engine/engine.h"
 #include "volio/engine/overdue.h"
 #include "volio/drl/reshape.h"
+#include "volio/engine/zero_wait.h"
 
 /* V122: one mark covers at most this fraction of a volume, and so many bytes. */
 #define SPAN_FRACTION 64
@@ -488,6 +489,12 @@ void vio_log_succeeded(const struct io_request *request)
 	}
 }
 
+/* V243: after a crash, blank space under these marks would count as written, and keep its old bytes. */
+static bool marks_cover_blank(const struct vio *vio, uint64_t first, uint64_t end)
+{
+	return zero_wait_has_blank(vio, first * vio->log->mark_bytes, end * vio->log->mark_bytes) && !LIFE_MUTANT(V243_MARKS);
+}
+
 bool vio_log_begin(struct io_request *request)
 {
 	struct vio *vio = request->vio;
@@ -504,9 +511,14 @@ bool vio_log_begin(struct io_request *request)
 	request->region_last = last;
 	request->marked = true;
 	drl_widen(drl, &request->region_first, &request->region_last);
+	if (marks_cover_blank(vio, request->region_first, request->region_last + 1)) {
+		request->region_first = (uint32_t)(request->start / mark_bytes);
+		request->region_last = last;
+	}
 
 	bool is_ready = drl_begin(drl, request->region_first, request->region_last) || MUTANT(V10_MARK);
-	bool is_ahead = request->kind == IO_WRITE && last * mark_bytes >= request->start && drl_mark_ahead(drl, last);
+	bool is_ahead = request->kind == IO_WRITE && last * mark_bytes >= request->start &&
+			!marks_cover_blank(vio, last, last + 2 * drl->ahead_step) && drl_mark_ahead(drl, last);
 
 	if (is_ready) {
 		if (is_ahead) {

@@ -7,6 +7,7 @@
 #include "base/mutant.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/vio_log.h"
+#include "volio/engine/zero_wait.h"
 
 void vio_stuck_show(struct vio *vio)
 {
@@ -122,5 +123,6 @@ void vio_run_clear(struct lane_call *call)
 	}
 	clear->stuck = vio->stuck.count;
 	vio_recover_show(vio);
+	zero_wait_retry(vio);
 	lane_call_end(call, 0);
 }

@@ -69,6 +69,7 @@ static struct copy_extent grain_extent(const struct copy_need *need, struct copy
 			extent.end = offset < from ? MIN(extent.end, from) : extent.end;
 		}
 		extent.targets |= extent.is_hole && !MUTANT(V116_SOURCE) ? 1u : 0;
+		extent.targets = extent.is_hole || !need->only_zeroes ? extent.targets : 0;
 		return extent;
 	}
 	for (uint32_t left = region.targets; left != 0; left &= left - 1) {
@@ -106,6 +107,9 @@ static bool plan_add_region(struct copy_plan *plan, const struct copy_need *need
 	}
 	region.targets = needs_recovery ? bits_lowest(conf->written) & ~1u /* V21 */
 					: stale_targets(need->stale, conf, index, index);
+	if (need->only_zeroes && (!needs_recovery || need->grain_scan == NULL)) { /* V242 */
+		region.targets = 0;
+	}
 	plan->is_recovery &= needs_recovery;
 	if (need->grain_scan == NULL || (region.targets == 0 && !needs_recovery)) {
 		return plan_add(plan, need, region);

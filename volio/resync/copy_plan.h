@@ -19,6 +19,7 @@ struct copy_need {
 	uint64_t offset, end;		     /* the window */
 	uint64_t copy_bytes;		     /* the most that it may copy, */
 	uint64_t hole_bytes;		     /* and zero; 0: zeroes count as copied */
+	bool only_zeroes; /* V242: blank space is zeroed, and nothing is copied. */
 };
 
 struct copy_plan {

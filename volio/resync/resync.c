@@ -70,6 +70,11 @@ void resync_differs(struct resync *resync, const uint64_t *map)
 	}
 }
 
+bool resync_has_wanted(const struct resync *resync)
+{
+	return resync->wanted_start < resync->wanted_end;
+}
+
 bool resync_is_clean(const struct resync *resync)
 {
 	return bits_next(resync->map, resync->first, resync->last + 1) > resync->last;
@@ -143,7 +148,8 @@ static void resync_ask(struct resync *resync, struct resync_effects *effects)
 		effects->done = true;
 		return;
 	}
-	if (resync->paused) { /* also at its start: a window of the one before may be set */
+	resync->is_wanted = resync_has_wanted(resync);
+	if (resync->paused && !resync->is_wanted) { /* also at its start: a window of the one before may be set */
 		resync_move(resync, RESYNC_RESTING);
 		resync_release(resync, effects);
 		return;
@@ -153,6 +159,10 @@ static void resync_ask(struct resync *resync, struct resync_effects *effects)
 		start = resync->next;
 	}
 	end = resync_window_end(resync, region, start);
+	if (resync->is_wanted) {
+		start = resync->wanted_start;
+		end = resync->wanted_end - start > resync->wanted_most ? start + resync->wanted_most : resync->wanted_end;
+	}
 	resync->offset = start;
 	resync->window = end - start;
 	resync->serial++;
@@ -186,7 +196,11 @@ static void resync_copied(struct resync *resync, struct resync_effects *effects)
 	uint32_t first = (uint32_t)(resync->offset / resync->region_bytes);
 	uint32_t last = (uint32_t)((end - 1) / resync->region_bytes);
 
-	if (resync->again) {
+	if (resync->is_wanted) {
+		resync->wanted_start = end;
+		effects->zeroed = true;
+	}
+	if (resync->again || resync->is_wanted) {
 		resync_pause(resync, effects);
 		return;
 	}
@@ -217,9 +231,14 @@ static void resync_failed(struct resync *resync, int result, struct resync_effec
 	if (result == -ECANCELED) {
 		return;
 	}
-	resync->next = resync_region_end(resync, (uint32_t)((end - 1) / resync->region_bytes));
-	resync->next = resync->next < resync->length ? resync->next : 0;
-	resync->released = resync->narrow = true;
+	if (resync->is_wanted) { /* The node asks again. */
+		resync->wanted_end = 0;
+	} else {
+		resync->next = resync_region_end(resync, (uint32_t)((end - 1) / resync->region_bytes));
+		resync->next = resync->next < resync->length ? resync->next : 0;
+		resync->narrow = true;
+	}
+	resync->released = true;
 	resync_release(resync, effects);
 }
 
@@ -304,7 +323,8 @@ void resync_step(struct resync *resync, const struct resync_event *event,
 		}
 		break;
 	case RESYNC_GO:
-		if (resync->state == RESYNC_RESTING && !resync->paused) {
+		if (resync->state == RESYNC_RESTING ? !resync->paused || resync_has_wanted(resync) :
+		    resync->state == RESYNC_PAUSING && resync_has_wanted(resync) && resync->cleaned < resync->total) {
 			resync_ask(resync, out_effects);
 		}
 		break;

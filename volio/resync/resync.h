@@ -10,6 +10,8 @@
  * While it is paused (V43) it comes to RESTING instead of ASKING, until GO. Then, and in PAUSING if that takes
  * time, no window is set: writes go where they like.
  *
+ * V242: a range that is wanted comes before all else, also while it is paused. Its windows clear no bit.
+ *
  * What cannot be copied keeps nobody waiting: its window is given back, it is tried again after what
  * else is left, region by region.
  * V20: nothing is copied in a window before every vxiod of the view said that no write of its node
@@ -65,6 +67,7 @@ struct resync_effects {
 	bool release;			   /* the window is given back, under serial: no other effect but pause */
 	bool clear;			   /* regions first..last, on disk and here */
 	uint32_t first, last;
+	bool zeroed; /* the present window, which was wanted */
 	bool pause;
 	bool done;
 };
@@ -83,6 +86,9 @@ struct resync {
 	uint32_t first, last;		   /* being cleared */
 	bool released, narrow;
 	bool again; /* the region that next is in is copied from its start */
+	bool is_wanted; /* the present window only zeroes */
+	/* The caller sets a range while there is none, and may end it. Each window takes at most wanted_most from its start. */
+	uint64_t wanted_start, wanted_end, wanted_most;
 	/* The caller's, at any time: they count from the next window on. */
 	uint64_t most; /* bytes of a window, whole blocks */
 	uint64_t span; /* not 0: it stands in for most, because the caller skips or zeroes much (V115) */
@@ -98,6 +104,7 @@ void resync_init(struct resync *resync, uint64_t length, uint64_t region_bytes, 
 void resync_free(struct resync *resync);
 /* These regions differ (V12), also what of them was copied already. */
 void resync_differs(struct resync *resync, const uint64_t *map);
+bool resync_has_wanted(const struct resync *resync);
 /* CLEARING: are they clean, all that were copied last? */
 bool resync_is_clean(const struct resync *resync);
 void resync_step(struct resync *resync, const struct resync_event *event,

@@ -23,6 +23,7 @@
 #include "volio/resync/window_size.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
+#include "volio/resync/zero_demand.h"
 #include "volio/volume/unreadable.h"
 #include "volio/resync/verify.h"
 #include "volio/volume/events.h"
@@ -40,6 +41,8 @@ struct sync {
 	struct grain_scan grain_scan;
 	struct window_size window_size;
 	struct reached reached;
+	struct zero_demand demand;
+	bool is_no_task; /* V242: the recovery was given up, and this only zeroes what is wanted */
 	uint64_t planned_ms;
 	struct throttle throttle; /* V43 */
 	bool is_planned; /* the plan is that of the present window */
@@ -107,6 +110,9 @@ static void sync_send_progress(struct sync *sync)
 	Vx__Progress progress = VX__PROGRESS__INIT;
 	Vx__IodMsg msg = VX__IOD_MSG__INIT;
 
+	if (sync->is_no_task) {
+		return;
+	}
 	if (sync->told_ms != 0 && now - sync->told_ms < VX_TASK_MS &&
 	    (sync->core.state != RESYNC_RESTING || sync->turn.state == PASS_WAITS)) {
 		return;
@@ -190,7 +196,7 @@ static bool sync_is_helpless(const struct sync *sync)
 }
 
 /* V25: another node may reach what this one does not. It goes on from the map that all know. */
-static void sync_pass(struct volume *volume)
+void sync_pass(struct volume *volume)
 {
 	log_warning("dg=%s vol=%s: this node cannot continue the resync: another node takes it over",
 		    volume->conf->group, volume->conf->name);
@@ -216,11 +222,11 @@ static void sync_copy_end(struct sync *sync, int result)
 		sync_pass(sync->volume);
 		return;
 	}
-	if (result != -ECANCELED && sync->is_planned) {
+	if (result != -ECANCELED && sync->is_planned && !sync->core.is_wanted) {
 		sync_count_unreadable(sync, result);
 	}
 	FAULT(C1_WINDOW);
-	if (result == 0) {
+	if (result == 0 && !sync->core.is_wanted) {
 		sync->copied += sync->copy.length;
 		window_size_take_latency(&sync->window_size, sync->copy.timed_us / MAX(sync->copy.timed, 1));
 		window_size_adapt(&sync->window_size, &sync->plan, sync->core.offset, sync->core.offset + sync->core.window,
@@ -258,7 +264,8 @@ static void sync_copy_planned(struct sync *sync, const struct grain_scan *grain_
 		.offset = sync->core.offset,
 		.end = sync->core.offset + sync->core.window,
 		.copy_bytes = sync_copy_bytes(sync),
-		.hole_bytes = sync->throttle.is_set ? 0 : sync->window_size.hole_bytes,
+		.hole_bytes = sync->core.is_wanted ? sync->core.window : sync->throttle.is_set ? 0 : sync->window_size.hole_bytes,
+		.only_zeroes = sync->core.is_wanted,
 	};
 
 	copy_plan_make(&need, &sync->plan);
@@ -469,8 +476,15 @@ static void sync_event(struct sync *sync, enum resync_event_kind kind, uint32_t 
 		/* A log that was added meanwhile may have bits of regions that this node had copied already. */
 		resync_differs(&sync->core, sync->volume->map);
 	}
+	sync->is_no_task &= ends;
+	zero_demand_feed(&sync->demand, sync->volume, &sync->core);
 	sync_take_turn(sync);
 	resync_step(&sync->core, &event, &effects);
+	if (effects.zeroed) {
+		zero_demand_on_zeroed(&sync->demand, sync->volume, &sync->core, clock_ms() - sync->planned_ms);
+	}
+	zero_demand_feed(&sync->demand, sync->volume, &sync->core);
+	slow_ms = resync_has_wanted(&sync->core) ? 0 : slow_ms;
 	sync_give_turn(sync);
 	sync_send_progress(sync);
 	/* Blank space comes last. Its progress is in the log. */
@@ -578,9 +592,12 @@ void sync_start(struct volume *volume)
 	volume->sync = sync;
 	volume_busy_begin(volume);
 	volume->sync_cut = false;
-	log_notice("dg=%s vol=%s: %s%s of %u of %u regions begins", conf->group, conf->name,
-		   sync->plex[0] != '\0' ? "attach of " : "resync", sync->plex, sync->core.total,
-		   conf->regions);
+	sync->is_no_task = volconf_is_given_up(conf);
+	if (!sync->is_no_task) {
+		log_notice("dg=%s vol=%s: %s%s of %u of %u regions begins", conf->group, conf->name,
+			   sync->plex[0] != '\0' ? "attach of " : "resync", sync->plex, sync->core.total,
+			   conf->regions);
+	}
 	sync_send_start(volume);
 	sync_event(sync, RESYNC_START, 0, 0, 0);
 }

@@ -7,6 +7,8 @@
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
 #include "volio/resync/verify.h"
+#include "volio/resync/zero_demand.h"
+#include "volio/resync/zero_pass.h"
 #include "volio/volume/events.h"
 #include "volio/volume/volume.h"
 
@@ -111,7 +113,10 @@ static void sync_start_one(struct volume *volume)
 		return;
 	} else if (volume->verify != NULL) {
 		verify_go(volume); /* which makes way for what is to be copied */
-	} else if (lacks || (differs && !volconf_is_given_up(conf))) {
+	} else if (conf->pass.number != 0) { /* V240: no copy takes old bytes to another plex. */
+		sync_give_back(volume);
+		zero_pass_continue(volume);
+	} else if (lacks || (differs && (!volconf_is_given_up(conf) || zero_demand_is_pending(volume)))) {
 		sync_start(volume);
 	} else if (differs) {
 		sync_give_back(volume);
@@ -138,7 +143,7 @@ static bool sync_is_idle(const struct volume *volume)
 		return true;
 	}
 	return volume->maps_ready && !conf->is_new && conf->zeroing == 0 && !conf->pace.is_set && conf->pace.verify == 0 &&
-	       conf->maps.blank == 0 && !(volume->has_departed_changes && cluster_owns(volume)) &&
+	       conf->maps.blank == 0 && conf->pass.number == 0 && !(volume->has_departed_changes && cluster_owns(volume)) &&
 	       conf->written == conf->plexes && !conf->moves_log && !stale_is_in_log(&volume->stale) &&
 	       (conf->regions == 0 || volume->map == NULL || bits_count(volume->map, conf->regions) == 0);
 }
@@ -178,6 +183,17 @@ void sync_start_soon(struct iod_group *group)
 		group->resyncs_idle = false;
 	} else {
 		sync_start_in(group);
+	}
+}
+
+void sync_start_again(struct volume *volume)
+{
+	struct iod_group *group = volume->group;
+
+	if (ops_load_group(group->iod, group->dgid) || !iod_gate_is_open(group)) {
+		group->resyncs_idle = false;
+	} else {
+		sync_examine(volume);
 	}
 }
 

@@ -36,6 +36,10 @@ void sync_go(struct volume *volume);
 void sync_start_in(struct iod_group *group);
 /* The same, or at the end of the load that is under way. */
 void sync_start_soon(struct iod_group *group);
+/* The same for one volume. */
+void sync_start_again(struct volume *volume);
+/* V25: this node cannot go on, and the next owner takes the volume over. */
+void sync_pass(struct volume *volume);
 /* It was told of these regions that they differ (V12). */
 void sync_differs(struct volume *volume, const uint64_t *map);
 /* A vxiod said that its node has no write in the window serial. */

@@ -27,6 +27,7 @@
 #include "volio/resync/sync_own.h"
 #include "volio/resync/task.h"
 #include "volio/resync/verify.h"
+#include "volio/resync/zero_demand.h"
 #include "volio/volume/events.h"
 #include "volio/volume/volume.h"
 #include "volio/volume/throttle.h"
@@ -462,6 +463,9 @@ void sync_receive(struct iod *iod, uint32_t from, const uint8_t *data, size_t si
 		break;
 	case VX__IOD_MSG__BODY_CLAIM_ANSWER:
 		opening_on_answer(iod, from, msg->claim_answer);
+		break;
+	case VX__IOD_MSG__BODY_BLANK:
+		zero_demand_receive(iod, msg->blank);
 		break;
 	case VX__IOD_MSG__BODY_COW:
 		instant_receive(iod, from, msg->cow);

@@ -94,3 +94,13 @@ void window_size_adapt(struct window_size *size, const struct copy_plan *plan, u
 	size_adapt_copy(size, plan, ms);
 	size->span = MAX(size->span, size->copy_bytes);
 }
+
+uint64_t window_size_next_zeroes(uint64_t bytes, uint64_t ms, uint64_t quick_ms)
+{
+	if (ms <= quick_ms) {
+		bytes = MIN(bytes * GROWTH, HOLE_MAX);
+	} else if (ms >= quick_ms * 2 * GROWTH) {
+		bytes /= GROWTH;
+	}
+	return roundup(MAX(bytes, 1), VX_WINDOW_BYTES);
+}

@@ -28,5 +28,7 @@ void window_size_take_latency(struct window_size *size, uint64_t piece_us);
 /* Adapts the sizes after the window [offset, end) has carried out the plan in that time. */
 void window_size_adapt(struct window_size *size, const struct copy_plan *plan, uint64_t offset,
 		       uint64_t end, uint64_t ms);
+/* Returns how much to zero at once after so many bytes have taken that long (V240, V242). */
+uint64_t window_size_next_zeroes(uint64_t bytes, uint64_t ms, uint64_t quick_ms);
 
 #endif

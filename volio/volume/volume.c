@@ -225,6 +225,11 @@ static void volume_on_trouble(struct mail *mail)
 		(struct vio_trouble *)((char *)mail - offsetof(struct vio_trouble, mail));
 	struct volume *volume = trouble->vio->owner;
 
+	if (trouble->kind == TROUBLE_BLANK) { /* What the lane wants from now on needs another mail. */
+		atomic_store(&trouble->posted, false);
+		volume_ops(volume)->wants_zeroes(volume);
+		return;
+	}
 	if (trouble->kind == TROUBLE_BLOCK) {
 		volume_ops(volume)->bad_block(volume, trouble->plex_rid, trouble->offset,
 					      trouble->length);
@@ -591,7 +596,8 @@ static void volume_applied(struct lane_call *call)
 		volume_ops(volume)->reconfigured(volume);
 	}
 	if (other_regions || old->length != conf->length || !volconf_is_usable(conf) ||
-	    !volconf_attaches_are_same(old, conf) || old->zeroing != conf->zeroing) {
+	    !volconf_attaches_are_same(old, conf) || old->zeroing != conf->zeroing ||
+	    old->pass.number != conf->pass.number) {
 		/* another one begins with all that is left: load_done() */
 		volume_ops(volume)->reconfigured(volume);
 	}

@@ -42,6 +42,8 @@ struct volume_ops {
 	void (*freed)(struct volume *volume);
 	/* V23: one plex could not read these bytes of the volume, and another plex could. */
 	void (*bad_block)(struct volume *volume, uint64_t plex_rid, uint64_t offset, uint64_t length);
+	/* V242: requests wait for chunks of blank space. */
+	void (*wants_zeroes)(struct volume *volume);
 	/* V12: a failed write has left regions out of sync. The mail is that of a struct vio_stuck. */
 	void (*out_of_sync)(struct mail *mail);
 	/* V131: the I/O thread hands over a request of a linked volume (engine/deferral.h). */
@@ -57,6 +59,15 @@ struct differs {
 	uint32_t telling;    /* messages of this node that it has not heard itself */
 	uint64_t heard;	     /* messages of this view, of all nodes */
 	uint64_t *told;	     /* regions: told by anybody, and not made equal since; NULL: none */
+};
+
+/* V240: how far this node has come with the pass over new space (resync/zero_pass.h). */
+struct zero_pass {
+	uint64_t confs; /* The rest counts under this configuration of the volume. */
+	uint64_t reached, step_bytes;
+	uint64_t reported_ms;
+	uint32_t failures; /* in a row */
+	struct loop_timer timer;
 };
 
 struct volume {
@@ -78,6 +89,7 @@ struct volume {
 	uint64_t window_ms;    /* V78: when the last such one was released, or an attach has ended */
 	uint64_t copied_ms;    /* V193: the same when the generation began, or that time if a recovery was due */
 	struct saver saver;
+	struct zero_pass zero_pass;
 	bool has_departed_changes; /* V112: the recovery map may have coarse bits to save */
 	struct plex_losses losses;
 	struct sync *sync;     /* this node owns the resync */

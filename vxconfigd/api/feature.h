@@ -14,7 +14,7 @@
  *
  * Only what came after VX_PROTOCOL_MIN has a row. docs/upgrading.md lists the same features.
  */
-#define FEATURES(X)
+#define FEATURES(X) X(NEW_SPACE, 28, "the zeroing of new space")
 
 enum feature {
 	FEATURE_NONE, /* Every protocol has it. */

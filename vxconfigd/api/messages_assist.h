@@ -14,6 +14,7 @@
 	  "%s: no disk of disk group %s is in that enclosure (vxdisk settag DISK enclosure=NAME puts it there)") \
 	X(STORAGE_NONE, 1604, NOSPACE, "Disk group %s: cannot allocate space: the command leaves no disk that may be used") \
 	X(VOLUME_TAG_UNKNOWN, 1605, NOTFOUND, "Volume %s: has no tag %s (vxassist -g %s listtag)") \
+	X(NEW_SPACE_ZEROING, 1640, BUSY, "Volume %s: its new space is being filled with zeroes; try again when that has ended (vxrecover -g %s -s %s waits for it)") \
 	X(VOLUME_ZEROING, 1606, BUSY, "Volume %s: is being filled with zeroes; try again when that has ended (vxtask list)")
 
 /* Only the utilities print these. X(name, number, severity, exit code, format) */

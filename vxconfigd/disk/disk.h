@@ -43,6 +43,7 @@ struct disk {
 	uint64_t identity[2]; /* what the kernel calls the device or file: equal for two names of one */
 	char udid[UDID_SIZE]; /* "" if it could not be opened; while it hangs, what it was before */
 	uint32_t sector_bytes;
+	bool lacks_holes; /* as in struct disk_io */
 	struct disk_label read_label; /* the same as label, but kept for a copy too */
 	struct heartbeat heartbeat; /* of a disk in a group (D31) */
 	struct heartbeat_peers heartbeat_peers; /* the list beside it (T33) */

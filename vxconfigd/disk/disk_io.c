@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/device/sysfs.h"
 #include "base/errors.h"
 #include "base/format/remote_path.h"
 #include "base/worker.h"
@@ -63,6 +64,7 @@ static int io_examine(struct disk_io *io, enum disk_io_mode mode, char *out_reas
 	struct stat stat;
 	uint64_t bytes;
 	int sector, read_only = 0;
+	char dir[PATH_MAX];
 
 	if (fstat(io->fd, &stat) != 0) {
 		return io_fail(out_reason, -errno, "%s", vx_strerror(-errno));
@@ -88,6 +90,7 @@ static int io_examine(struct disk_io *io, enum disk_io_mode mode, char *out_reas
 	}
 	io->len = bytes / VX_SECTOR;
 	io->sector_bytes = (uint32_t)sector;
+	io->lacks_holes = sysfs_block_dir(stat.st_rdev, dir) == 0 && !sysfs_punches_holes(dir);
 	return 0;
 }
 

@@ -22,6 +22,7 @@ struct disk_io {
 	bool writable;
 	uint64_t len; /* sectors */
 	uint32_t sector_bytes; /* the logical sector size, as vxiod finds it */
+	bool lacks_holes; /* The kernel says that the device can punch none. */
 	char udid[UDID_SIZE];
 };
 

@@ -90,6 +90,7 @@ static void label_read_run(struct worker_job *job)
 	if (io != NULL && disk->error == 0 && label_read_identify(disk, io)) {
 		disk->len = io->len;
 		disk->sector_bytes = io->sector_bytes;
+		disk->lacks_holes = io->lacks_holes;
 		memcpy(disk->udid, io->udid, sizeof(disk->udid));
 		disk->error = disk_excluded_has(read->excluded, disk->udid)
 				      ? DISK_ERROR_OFFLINE

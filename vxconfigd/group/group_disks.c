@@ -316,6 +316,7 @@ size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 		info->priv_len = disk->label.priv_len;
 		info->device_len = disk->len;
 		info->no_holes = !disk_gets_holes(configd->disks, disk);
+		info->zeroes_slowly = info->no_holes || disk->lacks_holes;
 		disk_info_add_flags(group, info);
 		disk_info_add_side(configd->disks, disk, info);
 		request_disk_device(disk, info);

@@ -8,6 +8,7 @@
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/volume/moves.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/metadata/volume/reattach.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "base/model/record_list.h"
@@ -60,4 +61,5 @@ void config_follow(const Vx__Config *before, Vx__Config *after)
 	reattach_follow(after);
 	handover_follow(before, after);
 	resume_follow(before, after);
+	new_space_follow(before, after);
 }

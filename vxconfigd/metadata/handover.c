@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/model/new_space.h"
 #include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
@@ -297,7 +298,8 @@ bool handover_may_be_unchanged(const Vx__Config *config, const Vx__Plex *plex)
 
 	if (plex_role(plex) != PLEX_IS_MIRROR || plex->since == 0 || plex->since_len != 0 ||
 	    !plex_is_away(config, plex) || !volume_has_maps(config, vol) ||
-	    vol->maps > plex->handover->number || vol->blank != 0 || vol->zeroing != 0) {
+	    vol->maps > plex->handover->number || vol->blank != 0 || vol->zeroing != 0 ||
+	    volume_awaits_pass(config, vol)) {
 		return false;
 	}
 	/* V118: a plex that returns from a snapshot needs entries which the old log may lack. */

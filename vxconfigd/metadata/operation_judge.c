@@ -2,6 +2,7 @@
 /* Whether a long operation runs, is complete or has failed. */
 #include "vxconfigd/metadata/operation.h"
 
+#include "base/model/new_space.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 
@@ -52,7 +53,8 @@ static struct verdict judge_resync(const Vx__Vol *vol, const Vx__GroupInfo *grou
 	if (volume_needs_sync(vol)) {
 		return FAILED(RESYNC, "the task was aborted");
 	}
-	return RUNS_IF(volume_is_syncing(vol) || volume_is_recovering(group, vol, false));
+	return RUNS_IF(volume_is_syncing(vol) || volume_awaits_pass(group->config, vol) ||
+		       volume_is_recovering(group, vol, false));
 }
 
 /* A layered volume counts together with its subvolumes. */
@@ -70,6 +72,7 @@ static struct verdict judge_volume(const Vx__Operation *operation, const Vx__Vol
 		}
 		aborted |= volume_needs_sync(vol);
 		runs |= volume_is_syncing(vol) || vol->zeroing != 0 ||
+			volume_new_space(group->config, vol) != NULL ||
 			(operation->kind == OPERATION(GROWTH) &&
 			 volume_is_recovering(group, vol, true));
 	}

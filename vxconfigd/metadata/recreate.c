@@ -7,6 +7,7 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/metadata/volume/undecided.h"
 
@@ -74,6 +75,7 @@ static void volume_recreate(Vx__Vol *vol)
 	vol->sync_io_len = 0;
 	proto_string_set(&vol->sync_tag, "");
 	vol->zeroing = 0; /* V91: the volume may have got data since it was described. */
+	new_space_end(vol);
 	vol->reclaims = 0;
 	vol->verify = 0;
 	vol->verify_fix = false;

@@ -26,6 +26,7 @@
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_relayout.h"
+#include "vxconfigd/plan/volume/plan_zero.h"
 #include "vxconfigd/plan/work/plan_end.h"
 #include "vxconfigd/plan/work/plan_sector.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
@@ -188,7 +189,7 @@ static int plan_check_change(struct plan_work *work)
 
 	plan_end_mixtures(work->after);
 	freed_follow(work->before, work->after, work->env->now_s);
-	return error;
+	return error ?: plan_zero_check_maps(work);
 }
 
 /* The edited configuration becomes the plan's content. */
@@ -279,7 +280,7 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 	if (error == 0 && config != NULL) {
 		plan_maps_finish(&work);
 		plan_layers_warn(&work);
-		error = plan_defer_missing(&work);
+		error = plan_zero_new_space(&work) ?: plan_defer_missing(&work);
 	}
 	error = error == 0 ? plan_finish(&work) : error;
 	if (work.after != NULL) {

@@ -15,6 +15,7 @@
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/link/iod_link.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/request/outcome.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/request/request_queue.h"
@@ -427,6 +428,7 @@ static Vx__Config *adopt_from_memory(const struct group *group, const Vx__Config
 		proto_free(config->dg->history);
 		config->dg->history = proto_clone(view->history);
 	}
+	new_space_carry(config, view->epoch, group->configd->cluster.view->protocol, true);
 	maps_carry(config, view->epoch, true);
 	since_carry(config, view->epoch, false);
 	adopt_leave_out(config, group->configd->cluster.view, view);

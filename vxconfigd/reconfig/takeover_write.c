@@ -20,6 +20,7 @@
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/setback.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/group/group_lease.h"
@@ -217,6 +218,7 @@ void takeover_store(struct takeover_group *item)
 		item->equal = false; /* a log may have gone, with what it knew */
 	}
 	item->equal = item->equal && equal_counts(item->config, disk_is_seen, configd->disks);
+	new_space_carry(item->config, view->epoch, configd->cluster.view->protocol, !item->forced);
 	maps_carry(item->config, view->epoch, !item->forced);
 	since_carry(item->config, view->epoch, item->forced);
 	if (takeover_by_sight(item)) {

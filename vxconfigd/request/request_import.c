@@ -17,6 +17,7 @@
 #include "vxconfigd/group/identity_report.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/import_clone.h"
 #include "vxconfigd/request/import_find.h"
@@ -204,6 +205,7 @@ static int import_propose(struct import *import, Vx__Config *config, bool is_new
 	moves_follow(config);
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
 	snapshot_import(config, cview_epoch(&configd->cluster), is_newest);
+	new_space_carry(config, cview_epoch(&configd->cluster), request_protocol(configd), is_newest);
 	maps_carry(config, cview_epoch(&configd->cluster), is_newest);
 	losses_tell(found, config);
 	exports_record_hosts(configd, config);

@@ -124,6 +124,7 @@ START_TEST(holes_that_fit_come_first)
 	sample_do(s, "vxassist -g data make d 160");
 	sample_do(s, "vxassist -g data remove volume a");
 	sample_do(s, "vxassist -g data remove volume c");
+	s->env.now_s += 2 * 24 * 3600; /* V246 */
 	sample_do(s, "vxassist -g data make e 160"); /* the hole of c, not the larger one of a */
 	ck_assert_uint_eq(config_sd(s->config, "d1-01")->disk_offset, 480);
 	sample_do(s, "vxassist -g data make f 1120"); /* larger than any hole: both, in order */

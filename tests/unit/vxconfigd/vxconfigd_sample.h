@@ -21,6 +21,7 @@
 #include "vxconfigd/plan/plan.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/record/touched.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 
 #define SAMPLE_DISKS_MAX 300
 #define SAMPLE_PUB_LEN 2097152 /* 1 GiB */
@@ -33,6 +34,7 @@ struct sample {
 	Vx__Config *config; /* NULL: no group yet */
 	bool refreshes; /* The requests are steps of vxsnap refresh. */
 	bool has_old_logs; /* New logs are stored as release 0.2.0 did, without change maps. */
+	bool keeps_new_space; /* Else new space counts as zeroed at once, as if vxiod had reported that. */
 	struct plan *plan; /* of the last command that was planned */
 	/* of the last command */
 	char text[8 * VX_REASON_MAX];
@@ -164,6 +166,13 @@ static inline void sample_check_plan(struct sample *s, const struct plan *plan)
 	}
 }
 
+static inline bool sample_pass_is_same(const Vx__Vol *old, const Vx__Vol *vol)
+{
+	const Vx__NewSpace none = VX__NEW_SPACE__INIT, *a = old->new_space ?: &none, *b = vol->new_space ?: &none;
+
+	return a->number == b->number && a->first == b->first;
+}
+
 /* Started volumes that are there before must be quiet if their data path differs after, or if they become exclusive. */
 static inline void sample_check_quiesce(const Vx__Config *before, const Vx__Config *after,
 					const struct plan *plan)
@@ -175,6 +184,7 @@ static inline void sample_check_quiesce(const Vx__Config *before, const Vx__Conf
 			       strcmp(now->name, vol->name) != 0;
 		bool quiet = false;
 
+		changed = changed || !sample_pass_is_same(vol, now); /* V240 */
 		/* V139: it is at one end of a new link, its own link ends, or it gains or loses a store. */
 		changed = changed || (now->linked != 0 && now->linked != vol->linked) ||
 			  (vol->link != NULL && now->restored != vol->restored) ||
@@ -420,6 +430,9 @@ static inline int sample_try(struct sample *s, const char *line)
 
 	if (error == 0) {
 		sample_apply(s, s->plan);
+	}
+	for (size_t i = 0; error == 0 && !s->keeps_new_space && s->config != NULL && i < s->config->n_vol; i++) {
+		new_space_end(s->config->vol[i]);
 	}
 	return error;
 }

@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "base/id.h"
+#include "base/loop.h"
+#include "base/model/new_space.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
@@ -14,6 +16,8 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/record/renames.h"
 #include "vxconfigd/metadata/volume/move_select.h"
+
+#define ZEROES_WAIT_MS 2000
 
 struct wait {
 	const struct tool_io *io;
@@ -235,6 +239,36 @@ int operation_wait_mirrors(const struct tool_io *io, const Vx__Request *request,
 	return wait_run(&wait, NULL);
 }
 
+struct zeroes_wait {
+	const char *volume;
+	uint64_t until_ms;
+};
+
+static int zeroes_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *reply)
+{
+	const struct zeroes_wait *wait = ctx;
+	const Vx__Config *config = reply->n_group > 0 ? reply->group[0]->config : NULL;
+	const Vx__Vol *vol = config != NULL ? config_vol(config, wait->volume) : NULL;
+
+	(void)waiter;
+	if (vol == NULL || clock_ms() >= wait->until_ms) {
+		return 0;
+	}
+	for_each_part (part, config, vol) {
+		if (volume_is_started(part) && volume_awaits_pass(config, part)) {
+			return COPY_WAIT_MORE;
+		}
+	}
+	return 0;
+}
+
+void operation_wait_zeroes(const struct tool_io *io, const Vx__Request *request)
+{
+	struct zeroes_wait wait = { request->operand[0], clock_ms() + ZEROES_WAIT_MS };
+
+	(void)copy_wait(io, request, zeroes_check, &wait);
+}
+
 /* ---- the request ---- */
 
 static int operation_run_once(struct wait *wait, bool waits)
@@ -269,6 +303,9 @@ static int operation_run_once(struct wait *wait, bool waits)
 	bool begun = exit_code == 0 || (reply != NULL && strcmp(reply->outcome, "committed") == 0);
 	int wait_code = waits && changes && begun ? wait_run(wait, reply) : 0;
 
+	if (!waits && changes && exit_code == 0 && wait->awaits == AWAITS_GROWTH) {
+		operation_wait_zeroes(io, wait->request);
+	}
 	proto_free(reply);
 	proto_free(before);
 	return exit_code ?: wait_code;

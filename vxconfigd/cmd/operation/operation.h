@@ -20,6 +20,12 @@ int operation_run(const struct tool_io *io, const Vx__Request *request, bool wai
 int operation_wait(const struct tool_io *io, const Vx__Request *request, const Vx__Config *before,
 		   const Vx__Reply *reply);
 
+/*
+ * After a make or growth with -b: waits a moment for the zeroing of the volume (V240). That is
+ * mostly enough, and the next command of a script is then not refused for it.
+ */
+void operation_wait_zeroes(const struct tool_io *io, const Vx__Request *request);
+
 struct snapshot_mirrors {
 	const char *volume;
 	const char *plex; /* only this one; NULL: any */

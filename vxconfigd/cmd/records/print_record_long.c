@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "base/format/map_size.h"
+#include "base/model/new_space.h"
 #include "base/paths.h"
 #include "vxconfigd/cmd/print/print_link.h"
 #include "vxconfigd/cmd/print/print_policy.h"
@@ -183,6 +184,11 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 	print_policy_tags(vol->tag, vol->n_tag, out);
 	if (vol->zeroing != 0) {
 		fputs("zeroing:  the volume has no devices until it is filled with zeroes\n", out);
+	}
+	if (volume_awaits_pass(list->config, vol)) {
+		fprintf(out, "zeroing:  writes wait for the zeroes from sector %llu to %llu\n",
+			(unsigned long long)vol->new_space->first,
+			(unsigned long long)vol->new_space->end);
 	}
 	print_long_text("task:     tag=", vol->sync_tag, out);
 	if (vol->checksums) {

@@ -15,6 +15,7 @@
 #include <sys/param.h>
 #include <unistd.h>
 
+#include "base/model/new_space.h"
 #include "base/model/plex.h"
 #include "base/paths.h"
 #include "base/process/capture.h"
@@ -151,6 +152,16 @@ static bool disks_are_readable(const Vx__GroupInfo *group)
 	return false;
 }
 
+static bool volume_is_being_zeroed(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for_each_part (part, config, vol) {
+		if (part->zeroing != 0 || volume_new_space(config, part) != NULL) {
+			return true;
+		}
+	}
+	return false;
+}
+
 void old_signature_warn(const struct tool_io *io, const Vx__Request *request, const char *volume)
 {
 	Vx__Reply *reply = NULL;
@@ -161,7 +172,8 @@ void old_signature_warn(const struct tool_io *io, const Vx__Request *request, co
 	struct capture job = { .run = signature_print, .ctx = &target };
 	char device[PATH_MAX];
 
-	if (vol != NULL && vol->zeroing == 0 && disks_are_readable(group)) {
+	if (vol != NULL && !volume_is_being_zeroed(group->config, vol) &&
+	    disks_are_readable(group)) {
 		capture_run(&job, 1, VX_SIGNATURE_PROBE_MS);
 	}
 	if (job.out != NULL && job.out[0] != '\0') {

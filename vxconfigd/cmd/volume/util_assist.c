@@ -95,6 +95,8 @@ static int assist_make(const struct tool_io *io, const struct command *command)
 	}
 	if (exit_code == 0 && waits) {
 		exit_code = operation_wait(io, request, NULL, reply);
+	} else if (exit_code == 0 && command_changes(command) && strcmp(init, "default") == 0) {
+		operation_wait_zeroes(io, request);
 	}
 	proto_free(reply);
 	return exit_code;

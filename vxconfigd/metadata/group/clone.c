@@ -13,6 +13,7 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/since.h"
 #include "vxconfigd/metadata/group/separation.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 
 #define MINOR_STEP 1000
 
@@ -99,6 +100,7 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 		config->vol[i]->minor = dg->minor_base + (uint32_t)i;
 		clone_guid(config->vol[i], identity->random, i);
 		separation_forget(config->vol[i]);
+		new_space_end(config->vol[i]);
 		proto_free(config->vol[i]->log_identity);
 		config->vol[i]->log_identity = NULL;
 	}

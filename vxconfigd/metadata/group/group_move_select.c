@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "base/model/new_space.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
 
@@ -155,6 +156,9 @@ const char *volume_group_move_obstacle(const Vx__Config *config, const Vx__Vol *
 	}
 	if (volume_is_started(vol) && volume_is_syncing(vol)) {
 		return "it is being synchronized; wait until that has ended (vxtask list)";
+	}
+	if (volume_new_space(config, vol) != NULL) {
+		return "its new space is not zeroed yet; let that end (vxrecover -s)";
 	}
 	for_each_plex_of (plex, config, vol) {
 		if (plex_is_attaching(plex)) {

@@ -15,6 +15,7 @@
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 
 /* ---- packing ---- */
 
@@ -34,6 +35,7 @@ static void volume_pack(const struct selection *selection, Vx__Vol *vol)
 		maps_end(vol);
 	}
 	vol->since = vol->since_epoch = 0;
+	new_space_end(vol);
 	resume_point_clear(&vol->zeroed);
 	resume_point_clear(&vol->verified);
 	if (vol->log_identity == NULL) {

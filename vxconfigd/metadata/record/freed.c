@@ -14,7 +14,7 @@ static void oldest_drop(Vx__Dm *dm)
 	memmove((void *)dm->freed, (void *)(dm->freed + 1), --dm->n_freed * sizeof(Vx__Freed *));
 }
 
-static void freed_add(Vx__Dm *dm, uint64_t first, uint64_t end, uint64_t now_s)
+static void freed_add(Vx__Dm *dm, uint64_t first, uint64_t end, uint64_t sd_rid, uint64_t now_s)
 {
 	Vx__Freed *freed = PROTO_NEW(vx__freed, Vx__Freed);
 
@@ -25,11 +25,13 @@ static void freed_add(Vx__Dm *dm, uint64_t first, uint64_t end, uint64_t now_s)
 		dm->freed[1]->first = MIN(dm->freed[0]->first, dm->freed[1]->first);
 		dm->freed[1]->end = MAX(dm->freed[0]->end, dm->freed[1]->end);
 		dm->freed[1]->time_s = MAX(dm->freed[0]->time_s, dm->freed[1]->time_s);
+		dm->freed[1]->sd_rid = 0;
 		oldest_drop(dm);
 	}
 	freed->first = first;
 	freed->end = end;
 	freed->time_s = now_s;
+	freed->sd_rid = sd_rid;
 	PROTO_ADD(dm->freed, dm->n_freed, freed);
 }
 
@@ -43,7 +45,8 @@ void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s)
 		Vx__Dm *dm = kept < old->len ? config_dm_rid(after, old->dm_rid) : NULL;
 
 		if (dm != NULL && !subdisk_is_reclaimed(before, old)) {
-			freed_add(dm, old->disk_offset + kept, old->disk_offset + old->len, now_s);
+			freed_add(dm, old->disk_offset + kept, old->disk_offset + old->len,
+				  stays ? old->rid : 0, now_s);
 		}
 	}
 }

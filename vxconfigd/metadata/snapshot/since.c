@@ -6,6 +6,8 @@
 
 #include "base/format/drl_size.h"
 #include "base/limits.h"
+#include "base/model/new_space.h"
+#include "base/mutant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -35,7 +37,8 @@ static bool plex_was_complete(const Vx__Config *before, const Vx__Vol *vol, cons
 
 	return old_vol != NULL && old != NULL && old_vol->kstate == VX__KSTATE__KS_ENABLED &&
 	       old_vol->zeroing == 0 && old->kstate == VX__KSTATE__KS_ENABLED &&
-	       plex_is_current(old_vol, old);
+	       plex_is_current(old_vol, old) &&
+	       (!volume_awaits_pass(before, old_vol) || volume_has_maps(before, old_vol));
 }
 
 /* Does one go on to keep what it has? */
@@ -54,8 +57,13 @@ static bool log_stays(const Vx__Config *before, const Vx__Vol *vol, const Vx__Pl
 static void since_begin(Vx__Config *config, Vx__Vol *vol, Vx__Plex *plex)
 {
 	if (volume_has_maps(config, vol)) { /* V116: it also lacks the zeroes that blank space is to get. */
-		plex->since = vol->blank == 0 || vol->blank_from > 0 ? maps_next_generation(config, vol) : 0;
-		plex->since_len = vol->blank_from;
+		uint64_t lacks_from = vol->blank != 0 ? vol->blank_from : UINT64_MAX;
+
+		if (volume_awaits_pass(config, vol) && vol->new_space->first < lacks_from && !LIFE_MUTANT(V241_PLEX)) {
+			lacks_from = vol->new_space->first;
+		}
+		plex->since = lacks_from > 0 ? maps_next_generation(config, vol) : 0;
+		plex->since_len = lacks_from != UINT64_MAX ? lacks_from : 0;
 		return;
 	}
 	if (vol->since == 0) {

@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "base/limits.h"
+#include "base/model/new_space.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
 
@@ -102,7 +103,7 @@ static bool part_is_busy(const Vx__Config *config, const Vx__Vol *part)
 
 	/* An aborted resync leaves blank space behind. The planner then names the remedy. */
 	return !volume_is_started(part) || volume_is_syncing(part) || part->zeroing != 0 ||
-	       part->verify != 0 || part->sync_paused ||
+	       part->verify != 0 || part->sync_paused || volume_awaits_pass(config, part) ||
 	       (part->blank != 0 && !volume_needs_sync(part)) ||
 	       plexes.attaching + plexes.moving + plexes.logs_moving > 0;
 }

@@ -482,6 +482,40 @@ static int allocate_once(const Vx__Config *config, const struct allocate_want *w
 	return 0;
 }
 
+static bool allocation_takes_freed(const Vx__Config *config, const struct allocate_want *want,
+				   const struct allocation *allocation)
+{
+	bool takes_freed = false;
+
+	for (size_t i = 0; i < allocation->plex_count; i++) {
+		for (size_t c = 0; c < allocation->plex[i].column_count; c++) {
+			takes_freed |= column_takes_freed(config, want, &allocation->plex[i].column[c]);
+		}
+	}
+	return takes_freed;
+}
+
+/* V246: other space is preferred only if it gives the same layout, under the same rules. */
+static int allocate_sparing(const Vx__Config *config, struct allocate_want want, enum spread spread,
+			    struct allocation **out_allocation, char *out_reason)
+{
+	const int error = allocate_once(config, &want, spread, out_allocation, out_reason);
+	struct allocation *other = NULL;
+	char reason[VX_REASON_MAX];
+
+	if (error != 0 || spread == SPREAD_USED_DOMAINS || !allocation_takes_freed(config, &want, *out_allocation)) {
+		return error;
+	}
+	want.spares_freed = want.only_present = true;
+	if (allocate_once(config, &want, spread, &other, reason) == 0 && other->plex_count == (*out_allocation)->plex_count) {
+		allocation_free(*out_allocation);
+		*out_allocation = other;
+	} else {
+		allocation_free(other);
+	}
+	return 0;
+}
+
 /* Tries as many columns as possible, and for each number first the disks without relatives (V94). */
 static int allocate_spread(const Vx__Config *config, struct allocate_want want, enum spread spread,
 			   struct allocation **out_allocation, char *out_reason)
@@ -492,10 +526,10 @@ static int allocate_spread(const Vx__Config *config, struct allocate_want want, 
 	want.only_present |= spread == SPREAD_ANY_DISKS && !want.ordered;
 	for (; error != 0 && want.columns >= columns_min; want.columns--) {
 		want.apart = want.vol_rid != 0 && !want.ordered;
-		error = allocate_once(config, &want, spread, out_allocation, out_reason);
+		error = allocate_sparing(config, want, spread, out_allocation, out_reason);
 		if (error != 0 && want.apart) {
 			want.apart = false;
-			error = allocate_once(config, &want, spread, out_allocation, out_reason);
+			error = allocate_sparing(config, want, spread, out_allocation, out_reason);
 		}
 	}
 	return error;

@@ -6,7 +6,8 @@
  * Rules: data plexes of one volume share no disk (a lost disk costs one mirror), nor do the columns
  * of a stripe; log plexes share no disk with each other and avoid the disks of the data where they
  * can; the disk with the most free space comes first, then the older one; a hole that just fits is
- * taken before a large one. The allocators apply the volume's failure domains themselves (V192).
+ * taken before a large one; space that was freed lately is taken last (V246).
+ * The allocators apply the volume's failure domains themselves (V192).
  * All lengths and offsets are multiples of ALLOCATE_ALIGN_SECTORS.
  */
 #ifndef VX_VXCONFIGD_ALLOCATE_H
@@ -50,8 +51,11 @@ struct allocate_want {
 	/* The disks are filled in their order: a column, the next column, the next plex. The caller checks `across`. */
 	bool ordered;
 	enum allocate_span span;
+	uint64_t freed_since_s; /* V246: space that was freed since then is taken last; 0: it is like any other */
 	/* The rest is allocate.c's own. */
 	bool apart; /* no data on the disks of the volume's origin or snapshots (V94) */
+	bool spares_freed; /* that space is not taken at all, */
+	uint64_t growing_sd_rid; /* ... unless it was the end of this subdisk */
 	bool only_present; /* nothing on the disks of a host that is away (V196) */
 	struct domain_rule domain;
 };
@@ -87,6 +91,8 @@ struct allocate_more {
 	const uint64_t *disk; /* the new space only on these disks; count 0: all ordinary ones */
 	size_t disk_count;
 	enum mirror_leeway leeway; /* at most */
+	uint64_t freed_since_s; /* as in struct allocate_want */
+	bool has_rivals; /* Other columns or mirrors grow too. */
 };
 
 /*

@@ -3,6 +3,7 @@
 #include "vxconfigd/plan/allocation/allocate_pool.h"
 
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "base/errors.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -92,38 +93,73 @@ static struct pool_disk *more_disk(struct pool *pool, const enum mirror_bar *bar
 	return best;
 }
 
+/* Returns true if the column has got all the space. The caller frees its extents in any case. */
+static bool more_take(const Vx__Config *config, const struct allocate_more *want,
+		      struct allocate_want *disks, struct allocate_column *column,
+		      enum mirror_bar *out_bar)
+{
+	struct mirror_rule rule = mirror_rule_of_plex(config, want->plex, LEEWAY_OWN_DOMAIN);
+	struct pool *pool = disk_pool_create(config, disks);
+	struct allocate_plex plex = { .column = column, .column_count = 1 };
+	const Vx__Sd *last = more_note_disks(config, want, pool, &plex.extent_count);
+	uint64_t got = more_behind(pool, last, want->len, column);
+	struct pool_disk *disk;
+
+	disks->growing_sd_rid = last->rid;
+	pool_note_relatives(pool, config, want->plex->vol_rid, false);
+	do {
+		mirror_rule_bars(config, &rule, out_bar);
+		while (got < want->len && plex.extent_count < VX_SUBDISKS_MAX &&
+		       (disk = more_disk(pool, out_bar)) != NULL) {
+			disk->has_data = true;
+			got += plex_take(&plex, 0, disk, want->len - got);
+		}
+	} while (got < want->len && rule.leeway++ < want->leeway);
+	disk_pool_free(pool);
+	return got == want->len;
+}
+
+/* V246: a further disk could be the only one on which the next column or mirror can grow. */
+static void more_spare_freed(const Vx__Config *config, const struct allocate_more *want,
+			     struct allocate_want disks, struct allocate_column *column)
+{
+	struct allocate_column other = { 0 };
+	enum mirror_bar bar[VX_DISKS_MAX];
+	uint64_t disk[VX_SUBDISKS_MAX];
+
+	disks.spares_freed = true;
+	if (want->has_rivals) {
+		disks.disk = disk;
+		disks.disk_count = MIN(column->extent_count, VX_COUNT_OF(disk));
+		for (size_t i = 0; i < disks.disk_count; i++) {
+			disk[i] = column->extent[i].dm_rid;
+		}
+	}
+	if (more_take(config, want, &disks, &other, bar)) {
+		free(column->extent);
+		*column = other;
+	} else {
+		free(other.extent);
+	}
+}
+
 int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 		  struct allocate_column *out_column, char *out_reason)
 {
-	struct mirror_rule rule = mirror_rule_of_plex(config, want->plex, LEEWAY_OWN_DOMAIN);
 	enum mirror_bar bar[VX_DISKS_MAX];
-	const struct allocate_want disks = {
-		.domain = rule.domain,
+	struct allocate_want disks = {
+		.domain = mirror_rule_of_plex(config, want->plex, LEEWAY_OWN_DOMAIN).domain,
 		.only_present = !plex_is_detached(want->plex),
 		.data_len = want->len,
 		.data_plexes = 1,
 		.columns = 1,
 		.disk = want->disk,
 		.disk_count = want->disk_count,
+		.freed_since_s = want->freed_since_s,
 	};
-	struct pool *pool = disk_pool_create(config, &disks);
 	struct allocate_column column = { 0 };
-	struct allocate_plex plex = { .column = &column, .column_count = 1 };
-	const Vx__Sd *last = more_note_disks(config, want, pool, &plex.extent_count);
-	uint64_t got = more_behind(pool, last, want->len, &column);
-	struct pool_disk *disk;
 
-	pool_note_relatives(pool, config, want->plex->vol_rid, false);
-	do {
-		mirror_rule_bars(config, &rule, bar);
-		while (got < want->len && plex.extent_count < VX_SUBDISKS_MAX &&
-		       (disk = more_disk(pool, bar)) != NULL) {
-			disk->has_data = true;
-			got += plex_take(&plex, 0, disk, want->len - got);
-		}
-	} while (got < want->len && rule.leeway++ < want->leeway);
-	disk_pool_free(pool);
-	if (got < want->len) {
+	if (!more_take(config, want, &disks, &column, bar)) {
 		free(column.extent);
 		if (want_is_across(&disks)) {
 			tell_shortage_across(config, &disks, bar, out_reason);
@@ -131,6 +167,9 @@ int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 			tell_shortage(config, &disks, out_reason);
 		}
 		return -VX_E_NOSPACE;
+	}
+	if (column_takes_freed(config, &disks, &column)) {
+		more_spare_freed(config, want, disks, &column);
 	}
 	*out_column = column;
 	return 0;

@@ -138,13 +138,78 @@ void want_bars(const Vx__Config *config, const struct allocate_want *want, bool 
 	mirror_rule_bars(config, &rule, out_bar);
 }
 
+/* Returns the lowest freed range to spare that overlaps [from, to) of the disk, or NULL. */
+static const Vx__Freed *freed_first(const struct allocate_want *want, const Vx__Dm *dm,
+				    uint64_t from, uint64_t to)
+{
+	const Vx__Freed *first = NULL;
+
+	for (size_t i = 0; want->freed_since_s != 0 && i < dm->n_freed; i++) {
+		const Vx__Freed *freed = dm->freed[i];
+		const bool is_own = freed->sd_rid != 0 && freed->sd_rid == want->growing_sd_rid;
+
+		if (freed->time_s >= want->freed_since_s && !is_own && freed->first < to &&
+		    freed->end > from && (first == NULL || freed->first < first->first)) {
+			first = freed;
+		}
+	}
+	return first;
+}
+
+bool column_takes_freed(const Vx__Config *config, const struct allocate_want *want,
+			const struct allocate_column *column)
+{
+	for (size_t i = 0; i < column->extent_count; i++) {
+		const struct allocate_extent *extent = &column->extent[i];
+
+		if (freed_first(want, config_dm_rid(config, extent->dm_rid), extent->offset,
+				extent->offset + extent->len) != NULL) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Returns the free extents without the space that the wish spares. */
+static struct allocate_extent *extents_for(const Vx__Config *config,
+					   const struct allocate_want *want, size_t *out_count)
+{
+	size_t count, room = 0;
+	struct allocate_extent *all = allocate_free_extents(config, &count);
+
+	if (!want->spares_freed) {
+		*out_count = count;
+		return all;
+	}
+	for_each_disk (dm, config) {
+		room += dm->n_freed; /* Each range cuts at most one extent in two. */
+	}
+
+	struct allocate_extent *list = record_alloc(count + room, sizeof(*list));
+
+	*out_count = 0;
+	for (size_t i = 0; i < count; i++) {
+		const Vx__Dm *dm = config_dm_rid(config, all[i].dm_rid);
+		const uint64_t to = all[i].offset + all[i].len;
+
+		for (uint64_t from = all[i].offset; from < to;) {
+			const Vx__Freed *freed = freed_first(want, dm, from, to);
+
+			extent_add(list, out_count, dm, from, freed != NULL ? freed->first : to);
+			from = freed != NULL ? freed->end : to;
+		}
+	}
+	free(all);
+	return list;
+}
+
 struct pool *disk_pool_create(const Vx__Config *config, const struct allocate_want *want)
 {
 	struct pool *pool = record_alloc(1, sizeof(*pool));
 	size_t count, next = 0;
 
 	assert(config->n_dm <= VX_DISKS_MAX);
-	pool->extent = allocate_free_extents(config, &count);
+	pool->extent = extents_for(config, want, &count);
 	for (size_t i = 0; i < config->n_dm; i++) {
 		struct pool_disk disk = { .dm = config->dm[i],
 					  .index = i,

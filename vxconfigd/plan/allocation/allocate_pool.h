@@ -33,6 +33,9 @@ struct mirror_rule want_rule(const struct allocate_want *want, bool is_log);
 /* Sets out_bar for the disks of the configuration, for a new plex of that kind. */
 void want_bars(const Vx__Config *config, const struct allocate_want *want, bool is_log,
 	       enum mirror_bar *out_bar);
+/* V246: returns true if the column has space that the wish would rather spare. */
+bool column_takes_freed(const Vx__Config *config, const struct allocate_want *want,
+			const struct allocate_column *column);
 struct pool *disk_pool_create(const Vx__Config *config, const struct allocate_want *want);
 void disk_pool_free(struct pool *pool);
 void pool_note_relatives(struct pool *pool, const Vx__Config *config, uint64_t vol_rid,

@@ -12,6 +12,7 @@
 #include "base/errors.h"
 #include "base/size.h"
 #include "base/text.h"
+#include "vxconfigd/metadata/record/freed.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
 #include "vxconfigd/plan/allocation/plan_storage.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
@@ -211,8 +212,14 @@ static int layout_texts(struct plan_work *work, struct layout *layout)
 	return 0;
 }
 
+uint64_t plan_layout_freed_since_s(const struct plan_work *work)
+{
+	return work->env != NULL ? MAX(work->env->now_s, FREED_KEEP_S + 1) - FREED_KEEP_S : 0;
+}
+
 int plan_layout_disks(struct plan_work *work, size_t first, struct layout *layout)
 {
+	layout->freed_since_s = plan_layout_freed_since_s(work);
 	return plan_storage_read(work, first, layout->disk, &layout->disk_count);
 }
 
@@ -446,6 +453,7 @@ int plan_layout_place(const Vx__Config *config, const struct layout *layout, uin
 		.log_disk_count = layout->log_disk_count,
 		.ordered = layout->ordered,
 		.span = layout->span,
+		.freed_since_s = layout->freed_since_s,
 	};
 
 	return allocate_volume(config, &want, out_allocation, out_reason);

@@ -46,6 +46,7 @@ struct layout {
 	bool allsites, siteconsistent; /* V150 */
 	bool ordered; /* -o ordered */
 	enum allocate_span span;
+	uint64_t freed_since_s; /* as in struct allocate_want */
 };
 
 /* Adds what layout= says to out_words. 0 or a message. */
@@ -62,6 +63,9 @@ unsigned int plan_layout_log_count(const Vx__Config *config, unsigned int mirror
 
 /* Dirty region size of a volume of len sectors with this layout; 0: no log. */
 uint64_t plan_layout_region(const struct layout *layout, uint64_t len);
+
+/* V246: returns the time from which freed space counts as recent. */
+uint64_t plan_layout_freed_since_s(const struct plan_work *work);
 
 /* Disks chosen by the operands from first on (plan_storage.h). 0 or a message. */
 int plan_layout_disks(struct plan_work *work, size_t first, struct layout *layout);

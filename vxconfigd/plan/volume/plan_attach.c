@@ -16,6 +16,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/format/drl_size.h"
 #include "base/format/cow_size.h"
@@ -27,6 +28,7 @@
 #include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
@@ -331,6 +333,33 @@ static int add_log_one(struct plan_work *work, Vx__Vol *vol)
 	return 0;
 }
 
+bool plan_add_logs_beside(struct plan_work *work, Vx__Vol *vol, unsigned int count)
+{
+	const uint64_t grain_len = vol->grain_len ?: map_grain_len(vol->len);
+	const uint64_t region_len = MAX(drl_region_len(vol->len), grain_len);
+	/* A log is placed as if it had no maps, and may then have to move (V117). */
+	const uint64_t len = allocate_align_up(drl_log_len(vol->len, drl_region_len(vol->len))) +
+			     allocate_align_up(map_log_len(vol->len, region_len, grain_len));
+	struct layout layout = { .columns = 1, .log_min = 1, .log_max = count, .vol_rid = vol->rid,
+				 .freed_since_s = plan_layout_freed_since_s(work) };
+	bool has_mirror[VX_DISKS_MAX];
+	char reason[VX_REASON_MAX];
+	size_t extents;
+	struct allocate_extent *extent = allocate_free_extents(work->after, &extents);
+
+	role_disks(work->after, vol, PLEX_IS_MIRROR, has_mirror);
+	for (size_t i = 0; i < extents; i++) {
+		const size_t index = record_index(work->after, RECORD_DM, extent[i].dm_rid);
+
+		if (has_mirror[index] && extent[i].len >= len && plan_disk_by_id(work, work->after->dm[index]->diskid) != NULL) {
+			has_mirror[index] = false;
+			layout.disk[layout.disk_count++] = extent[i].dm_rid;
+		}
+	}
+	free(extent);
+	return layout.disk_count > 0 && logs_add(work, vol, &layout, reason);
+}
+
 int plan_volume_add_log(struct plan_work *work)
 {
 	return plan_each_part_of(work, 0, add_log_one);
@@ -551,7 +580,7 @@ int plan_reached(const Vx__Config *config, uint64_t vol_rid, uint64_t sector, co
 		 struct plan **out_plan)
 {
 	const Vx__Vol *vol = config_vol_rid(config, vol_rid);
-	bool changed = false;
+	bool changed = false, is_zeroed = false;
 	Vx__Config *after;
 
 	if (vol == NULL || vol->kstate != VX__KSTATE__KS_ENABLED) {
@@ -560,9 +589,14 @@ int plan_reached(const Vx__Config *config, uint64_t vol_rid, uint64_t sector, co
 	after = proto_clone(config);
 	for (size_t i = 0; i < count; i++) {
 		changed |= resume_advance(after, config_vol_rid(after, vol_rid), number[i], sector);
+		is_zeroed |= new_space_advance(after, config_vol_rid(after, vol_rid), number[i], sector);
 	}
+	changed |= is_zeroed;
 	if (changed) {
 		*out_plan = plan_of_change(config, after);
+	}
+	if (is_zeroed) { /* V240: the quiesce stops a pass that another node may have begun meanwhile. */
+		plan_add_quiesce(*out_plan, vol_rid);
 	}
 	proto_free(after);
 	return changed ? 0 : -VX_E_STALE;

@@ -8,6 +8,7 @@
 
 #include "base/errors.h"
 #include "base/format/drl_size.h"
+#include "base/model/new_space.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
@@ -84,6 +85,10 @@ static int check_part(struct plan_work *work, Vx__Vol *part)
 	if (volume_needs_sync(part)) {
 		return plan_say(work, RELAYOUT_LAYERS, name,
 				"its mirrors may differ; run vxrecover");
+	}
+	if (volume_new_space(work->after, part) != NULL) {
+		return plan_say(work, RELAYOUT_LAYERS, name,
+				"its new space is not zeroed yet; let that end (vxrecover -s)");
 	}
 	for_each_plex_of (plex, work->after, part) {
 		const char *obstacle = plex_obstacle(work, plex);

@@ -309,11 +309,46 @@ static int subdisk_check_space(struct build *build, const Vx__Sd *sd, const Vx__
 	return 0;
 }
 
+/* V246: a newer subdisk on its disk has got the name that the subdisk of a removed volume had. */
+static bool subdisk_needs_name(struct build *build, const Vx__Described *item)
+{
+	const Vx__Sd *other = item->record->kind_case == VX__RECORD__KIND_SD
+				      ? config_sd(build->config, described_name(item))
+				      : NULL;
+	const Vx__Described *plex = other != NULL ? description_owner(&build->index, item) : NULL;
+	const Vx__Described *volume =
+		plex != NULL && !plex->existing ? description_owner(&build->index, plex) : NULL;
+
+	return volume != NULL && volume->record->vol->guid[0] != '\0' &&
+	       config_dm_rid(build->config, other->dm_rid) == config_dm(build->config, item->disk);
+}
+
+static Vx__Sd *subdisk_of_item(const struct build *build, const Vx__Described *item)
+{
+	const Vx__Dm *dm = item->existing ? NULL : config_dm(build->config, item->disk);
+
+	for (size_t i = 0; dm != NULL && i < build->config->n_sd; i++) {
+		Vx__Sd *sd = build->config->sd[i];
+
+		if (sd->dm_rid == dm->rid && sd->disk_offset == item->record->sd->disk_offset) {
+			return sd;
+		}
+	}
+	return config_sd(build->config, described_name(item));
+}
+
 static int subdisk_add(struct build *build, const Vx__Described *item)
 {
 	const Vx__Dm *dm = config_dm(build->config, item->disk);
+	const bool needs_name = subdisk_needs_name(build, item);
 	Vx__Sd *sd = build_add(build, item);
 
+	if (needs_name) {
+		char name[VX_NAME_MAX + 1];
+
+		plan_next_name(build->config, item->disk, name);
+		proto_string_set(&sd->name, name);
+	}
 	if (dm == NULL || dm->removed) {
 		return build_fail(build, item, "disk %.64s is not in the disk group", item->disk);
 	}
@@ -340,7 +375,7 @@ static int subdisk_link(struct build *build, const Vx__Described *item)
 	const struct build_place place = { item->has_column, item->has_offset,
 					   item->record->sd->column,
 					   item->record->sd->plex_offset };
-	Vx__Sd *sd = config_sd(build->config, described_name(item));
+	Vx__Sd *sd = subdisk_of_item(build, item);
 	const char *mismatch = NULL;
 
 	if (sd == NULL) {
@@ -386,7 +421,9 @@ static int build_run(struct build *build, const struct build_step *step)
 		if (item->record->kind_case != step->kind || (step->adds && item->existing)) {
 			continue;
 		}
-		error = step->adds ? plan_new_name(build->work, described_name(item)) : 0;
+		if (step->adds && !subdisk_needs_name(build, item)) {
+			error = plan_new_name(build->work, described_name(item));
+		}
 		error = error ?: step->run(build, item);
 	}
 	return error;

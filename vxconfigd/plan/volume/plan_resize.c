@@ -18,6 +18,7 @@
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_defer.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/volume/plan_zero.h"
 
 static int volume_resize(struct plan_work *work, Vx__Vol *vol, uint64_t len);
 
@@ -163,6 +164,9 @@ static int column_grow(struct plan_work *work, const Vx__Plex *plex, uint32_t co
 		.len = more,
 		.disk = layout->disk,
 		.disk_count = layout->disk_count,
+		.freed_since_s = layout->freed_since_s,
+		.has_rivals = plex->columns > 1 || plex_volume(work->after, plex)->upper_rid != 0 ||
+			      volume_plexes(work->after, plex_volume(work->after, plex)).data > 1,
 	};
 	struct allocate_column place = { 0 };
 	char reason[VX_REASON_MAX];
@@ -273,5 +277,10 @@ int plan_volume_resize(struct plan_work *work)
 	int error = plan_find_whole(work, work->request->operand[0], &vol);
 
 	error = error == 0 ? resize_len(work, vol, &len) : error;
-	return error == 0 ? volume_resize(work, vol, len) : error;
+	work->zeroes_new_space = true;
+	error = error == 0 ? volume_resize(work, vol, len) : error;
+	if (error == 0) {
+		plan_zero_add_logs(work);
+	}
+	return error;
 }

@@ -240,6 +240,10 @@ static int make_finish(struct plan_work *work, Vx__Vol *vol, const struct layout
 	if (error != 0) {
 		return error;
 	}
+	work->zeroes_new_space = layout->init == LAYOUT_INIT_SYNC;
+	if (!layout->names_nolog && work->attrs.logtype.text == NULL && work->attrs.nlog.text == NULL) {
+		plan_zero_add_logs(work);
+	}
 	plan_warn_unlogged(work, vol);
 	return layout->init == LAYOUT_INIT_ZERO ? plan_zero_begin(work, vol) :
 						  plan_each_part(work, vol, make_pace);

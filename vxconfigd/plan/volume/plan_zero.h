@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Planning for a volume that is filled with zeroes before applications can use it (V91). */
+/* Planning for the zeroes of a whole volume (V91), and for those of new space (V241). */
 #ifndef VX_VXCONFIGD_PLAN_ZERO_H
 #define VX_VXCONFIGD_PLAN_ZERO_H
 
@@ -16,5 +16,13 @@ int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol);
  * layered volume with its last subvolume. Returns true if it did.
  */
 bool plan_zero_finish(Vx__Config *config, Vx__Vol *vol, const uint64_t *reported, size_t count);
+
+/* V245: gives logs to the volumes that gain much space on disks which have to write their zeroes.
+ */
+void plan_zero_add_logs(struct plan_work *work);
+/* Records what is to be zeroed of the space that the plan gives volumes. Their maps are final. */
+int plan_zero_new_space(struct plan_work *work);
+/* V243: refuses a change that takes the maps from a volume with blank space, unless it has -f. */
+int plan_zero_check_maps(struct plan_work *work);
 
 #endif

@@ -25,6 +25,7 @@ struct plan_work {
 	struct plan *plan;
 	Vx__Reply *reply;
 	bool spans_sites; /* V143: a new volume also gets space at a site whose disks are all missing. */
+	bool zeroes_new_space; /* V241: the space that volumes gain is to read as zeroes. */
 	bool uses_away_host; /* V196: a new plex has got space on a host that is away. */
 	/* plan_guard(), for a planner that rehearses later steps. Only the planners of verbs have it. */
 	int (*guard)(struct plan_work *work, const struct setback *setback, unsigned int purpose);
@@ -123,6 +124,8 @@ int plan_pace(struct plan_work *work, Vx__Vol *vol);
 
 /* May plexes of the volume be attached now? Else the message. */
 int plan_attach_possible(struct plan_work *work, const Vx__Vol *vol);
+/* Adds up to so many logs with room for change maps on the disks of the volume's mirrors. False: none has room. */
+bool plan_add_logs_beside(struct plan_work *work, Vx__Vol *vol, unsigned int count);
 /* Begins to fill a plex that the plan has made. */
 void plan_attach_new(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex);
 /* Adds the plexes that the request asks for to a flat volume, as future snapshot mirrors. Or the message. */

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* New space in the records (V240, V241, V243 to V246). */
+#include "tests/unit/lib/suite.h"
+#include "tests/unit/vxconfigd/vxconfigd_sample.h"
+#include "vxconfigd/api/messages.h"
+
+#define MIB UINT64_C(2048) /* sectors */
+
+static struct sample *sample_with_group(void)
+{
+	struct sample *s = sample_create(4);
+
+	for (size_t i = 0; i < 4; i++) {
+		s->disk[i].pub_len = 4096 * MIB;
+	}
+	s->keeps_new_space = true;
+	sample_do(s, "vxdg -s init data d1=dev0 d2=dev1 d3=dev2 d4=dev3");
+	return s;
+}
+
+static const Vx__NewSpace *space_of(const struct sample *s)
+{
+	return volume_new_space(s->config, config_vol(s->config, "v"));
+}
+
+/* Returns what the planner says to the owner's report. */
+static int report(struct sample *s, uint64_t number, uint64_t sector)
+{
+	const uint64_t rid = config_vol(s->config, "v")->rid;
+	struct plan *plan = NULL;
+	const int error = plan_reached(s->config, rid, sector, &number, 1, &plan);
+
+	if (error == 0) {
+		ck_assert(plan->quiesce_count == 1 && plan->quiesce[0] == rid);
+		sample_apply(s, plan);
+		plan_free(plan);
+	}
+	return error;
+}
+
+START_TEST(only_a_report_of_the_present_pass_counts)
+{
+	struct sample *s = sample_with_group();
+
+	sample_do(s, "vxassist -g data make v 8m");
+
+	const uint64_t first_number = space_of(s)->number;
+
+	ck_assert_int_eq(report(s, first_number, 2 * MIB), 0);
+	ck_assert_int_eq(report(s, first_number, MIB), -VX_E_STALE);
+	sample_refuse(s, "vxsnap -g data make source=v/newvol=s/cachesize=1m",
+		      MSG_NEW_SPACE_ZEROING, "Volume v");
+	sample_do(s, "vxassist -g data growto v 16m");
+	ck_assert(space_of(s)->first == 2 * MIB && space_of(s)->end == 16 * MIB);
+	ck_assert_int_eq(report(s, first_number, 8 * MIB), -VX_E_STALE);
+	sample_do(s, "vxassist -g data -f shrinkto v 4m");
+	ck_assert_int_eq(report(s, space_of(s)->number, 4 * MIB), 0);
+	ck_assert_ptr_null(config_vol(s->config, "v")->new_space);
+	sample_free(s);
+}
+END_TEST
+
+START_TEST(old_bytes_stay_on_request_and_below_the_protocol)
+{
+	struct sample *s = sample_with_group();
+
+	sample_do(s, "vxassist -g data make v 8m init=active");
+	ck_assert_ptr_null(space_of(s));
+	s->env.protocol = 27;
+	sample_do(s, "vxassist -g data growby v 8m");
+	ck_assert_ptr_null(space_of(s));
+	sample_free(s);
+}
+END_TEST
+
+static const struct {
+	uint32_t protocol;
+	bool is_trusted, stays;
+} carries[] = { { 28, true, true }, { 28, false, false }, { 27, true, false } };
+
+START_LOOP_TEST(a_pass_outlasts_only_a_trusted_view_of_its_protocol, 0, VX_COUNT_OF(carries))
+{
+	struct sample *s = sample_with_group();
+
+	sample_do(s, "vxassist -g data make v 8m");
+	new_space_carry(s->config, s->config->epoch + 1, carries[_i].protocol,
+			carries[_i].is_trusted);
+	s->config->epoch++;
+	new_space_carry(s->config, s->config->epoch + 1, 28, true);
+	s->config->epoch++;
+	ck_assert((space_of(s) != NULL) == carries[_i].stays);
+	sample_free(s);
+}
+END_TEST
+
+START_TEST(blank_space_needs_no_pass_and_keeps_its_maps)
+{
+	struct sample *s = sample_with_group();
+
+	sample_do(s, "vxassist -g data make v 8m layout=mirror nlog=1");
+	ck_assert(space_of(s)->number == 0 && space_of(s)->blank_end == 8 * MIB);
+	sample_refuse(s, "vxassist -g data remove log v", MSG_NEW_SPACE_ZEROING, "Volume v");
+	sample_do(s, "vxassist -g data -f shrinkto v 4m");
+	sample_do(s, "vxassist -g data growto v 16m");
+	ck_assert(space_of(s)->first == 4 * MIB && space_of(s)->end == 8 * MIB);
+	sample_free(s);
+}
+END_TEST
+
+static const struct {
+	const char *line;
+	bool is_slow;
+	size_t logs;
+} makes[] = {
+	{ "vxassist -g data make v 2g", true, 1 },
+	{ "vxassist -g data make v 2g layout=mirror", true, 2 },
+	{ "vxassist -g data make v 2g", false, 0 },
+	{ "vxassist -g data make v 1g", true, 0 },
+	{ "vxassist -g data make v 2g layout=nolog", true, 0 },
+	{ "vxassist -g data make v 2g init=active", true, 0 },
+	{ "vxassist -g data make v maxsize", true, 0 },
+};
+
+START_LOOP_TEST(much_space_on_slow_disks_brings_a_log, 0, VX_COUNT_OF(makes))
+{
+	struct sample *s = sample_with_group();
+
+	for (size_t i = 0; i < 4; i++) {
+		s->disk[i].zeroes_slowly = makes[_i].is_slow;
+	}
+	sample_do(s, makes[_i].line);
+
+	const Vx__Vol *vol = config_vol(s->config, "v");
+
+	ck_assert_uint_eq(volume_plexes(s->config, vol).logs, makes[_i].logs);
+	ck_assert(volume_zeroes_on_demand(s->config, vol) == (makes[_i].logs > 0));
+	sample_free(s);
+}
+END_TEST
+
+START_TEST(freed_space_is_taken_last)
+{
+	struct sample *s = sample_with_group();
+
+	sample_do(s, "vxassist -g data make v 8m d1");
+	sample_do(s, "vxassist -g data make gone 8m d1");
+	sample_do(s, "vxassist -g data remove volume gone");
+	sample_do(s, "vxassist -g data growby v 8m");
+	ck_assert_uint_eq(config_sd(s->config, "d1-02")->disk_offset, 16 * MIB);
+	sample_do(s, "vxassist -g data -f shrinkby v 4m");
+	sample_do(s, "vxassist -g data growby v 4m");
+	ck_assert_uint_eq(s->config->n_sd, 2);
+	sample_do(s, "vxassist -g data make w 8m d1");
+	ck_assert_uint_eq(config_sd(s->config, "d1-03")->disk_offset, 24 * MIB);
+	sample_do(s, "vxassist -g data make rest 4072m d1");
+	sample_free(s);
+}
+END_TEST
