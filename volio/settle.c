@@ -22,6 +22,7 @@
 #include "volio/config/iodisk.h"
 #include "volio/os/fs_freeze.h"
 #include "volio/os/io_lock.h"
+#include "volio/front/block_nodes.h"
 #include "volio/front/device/block_driver.h"
 #include "volio/os/mounts.h"
 #include "volio/front/device/place.h"
@@ -203,6 +204,7 @@ int settle_run(bool starts, unsigned int limit_ms, char *out_reason)
 		snprintf(out_reason, VX_REASON_MAX, "runs as pid %d: nothing to settle", (int)pid);
 		rc = -VX_E_BUSY;
 	} else {
+		block_nodes_cleanup(); /* A disk may hang for long, and the kernel reuses device numbers. */
 		rc = settle_disks(end_ms, out_reason);
 		fs_freeze_cleanup();
 		block_drivers_cleanup(); /* before what they are on */

@@ -10,7 +10,7 @@
 # shellcheck source=tests/vm/lib/alone.sh
 . "$VM_DIR/lib/alone.sh"
 
-DB=/dev/vx/dsk/data/db
+DB=/dev/vx/dsk/data/db PLAIN=/dev/vx/dsk/data/plain
 
 # as USER NODE COMMAND...
 as() {
@@ -71,6 +71,18 @@ check "a user who is not root passes fio's verification" as nobody n2 fio --name
 	--rw=randwrite --bs=4k --direct=1 --ioengine=libaio --iodepth=8 --verify=crc32c --verify_state_save=0
 check "another user cannot read that volume" not as postgres n2 dd if=/dev/vx/dsk/data/own of=/dev/null count=1
 
+# V230 to V234
+check "a plain volume gets ext4 on n1" on n1 "vxassist -g data make plain 16m && mkfs.ext4 -q $PLAIN && mount $PLAIN /mnt"
+wait_for 60 "the device of n2 becomes read-only" output_has 1 on n2 blockdev --getro $PLAIN
+check "... so cp fails there" not on n2 cp /etc/passwd $PLAIN
+check "... and so does a writable mount" not on n2 mount -w $PLAIN /mnt
+check "n1 unmounts it" on n1 umount /mnt
+for move in 1 2 3; do
+	for node in n2 n1; do
+		check "move $move: it is writable on $node" on $node "mount -t ext4 $PLAIN /mnt && echo >>/mnt/moves && umount /mnt"
+	done
+done
+
 check "n1 makes a file system" on n1 mkfs.xfs -K $DB
 check "n1 mounts it" on n1 "mount $DB /mnt; install -d -o postgres /mnt/data"
 check "initdb" as postgres n1 "$PG_BIN/initdb" --no-sync --locale=C /mnt/data
@@ -79,6 +91,7 @@ check "Pacemaker gets the database" add_database
 RETRY_PAUSE=5 wait_for 600 "it runs on n1" sql n1 'SELECT 1'
 check "df shows the volume's name" output_has "^$DB " on n1 df /mnt
 check "n2 cannot mount the volume" not on n2 mount $DB /mnt
+check "... nor write to it" not on n2 cp /etc/passwd $DB
 check "its log names the holder" on n2 'grep "node n1: data/db" /var/log/vxha/vxiod.log'
 check "pgbench makes its tables" as postgres n1 "$PG_BIN/pgbench" -q -i
 check "the receipts get a table" sql n1 'CREATE TABLE receipts (id bigserial PRIMARY KEY)'

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # test: tier=ci lab=own seconds=68 cpu=25
 #
-# At compatibility level 2 a volume serves ordinary applications. PostgreSQL in the group of
+# A volume serves ordinary applications. PostgreSQL in the group of
 # crm-examples/postgresql loses its node under pgbench, and then serves every committed row at the same address. A user who
 # is not root passes fio's verification on a volume that belongs to that user.
 #
