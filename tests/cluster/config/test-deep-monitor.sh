@@ -38,7 +38,7 @@ for node in $NODES; do
 done
 check "a group with two volumes and a cache" on a sh -ec 'vxdisk setup d1 d2 d3 d4 d5; vxdg -s init data d1 d2 d3 d4 d5
 	vxassist -g data make vol1 8m layout=mirror logtype=drl d1 d2; vxassist -g data make plain 1m d3
-	vxassist -g data make cachevol 2m d4; vxmake -g data cache pool cachevolname=cachevol; vxcache -g data start pool'
+	vxassist -g data make cachevol 2m d4; vxmake -g data cache pool cachevolname=cachevol maxautogrow=4m; vxcache -g data start pool'
 check "the resource starts" agent_returns start $OCF_SUCCESS
 check "the volume has data" overwrite vol1 8
 

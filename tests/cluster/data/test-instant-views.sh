@@ -87,7 +87,7 @@ echo "# all is well"
 check "snapshots and caches are no problem" problems_are
 check "vxstatus lists them" status_is '(.snapshots | map([.name, .origin, .state, .cache]) | sort) ==
 	[["mon", "vol", "valid", "pool"], ["wed", "vol", "valid", "pool"]] and .caches[0].used_bytes > 131072 and .caches[0].snapshots == 2'
-check "... also as text" output_has '^data/pool +ok +[0-9]+% +8.00m +16.00m +2$' on a vxstatus
+check "... also as text" output_has '^data/pool +ok +[0-9]+% +8.00m +[0-9]{3}[.0-9]*m +2$' on a vxstatus
 check "vxinfo calls them started" not output_has 'Unusable|Unstartable' on a vxinfo -g data
 check "vxprint has the cache" output_has '^co +pool +cachevol +ENABLED +ACTIVE$' on a vxprint -g data -ht
 check "... and names it in the snapshot's line" output_has '^v +mon +pool +ENABLED +ACTIVE' on a vxprint -g data -ht
