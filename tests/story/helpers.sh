@@ -174,6 +174,18 @@ vxrecover_attaches_all() {	# vxrecover_attaches_all [NODE]: after vxrecover ther
 
 # ---- data ----
 
+# Where a sector of a plex of one subdisk is: path and sector of the disk.
+place_of() {	# place_of PLEX SECTOR
+	on a vxprint -g "$GROUP" --json >"$WORK/records"
+	on a vxdisk --json list >"$WORK/disks"
+	jq -rn --slurpfile r "$WORK/records" --slurpfile d "$WORK/disks" --arg plex "$1" --argjson at "$2" '
+		$r[0].groups[0].records as $all
+		| ($all[] | select(.type == "sd" and .plex == $plex)) as $sd
+		| ($all[] | select(.type == "dm" and .name == $sd.disk)) as $dm
+		| ($d[0].disks[] | select(.disk_id == $dm.disk_id)) as $disk
+		| "\($disk.path) \($dm.public_offset + $sd.disk_offset + $at)"'
+}
+
 checksum_of() {	# checksum_of NODE DEVICE MIB: of so many MiB from the start of the device, past the page cache
 	on "$1" sh -c "dd if=$2 bs=64k count=$(($3 * 16)) iflag=direct status=none | md5sum"
 }

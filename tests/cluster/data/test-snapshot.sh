@@ -192,8 +192,11 @@ check "b unmounts the file system" on b umount /mnt
 wait_for 10 "the group is deported" on a vxdg deport "$GROUP"
 check "... and imported" on a vxdg -s import "$GROUP"
 wait_for 20 "all nodes have the devices" on_all test -f "$DEVICE" -a -b "$BLK/fs"
+read -r path sector <<<"$(place_of vol1-01 $((240 * 512)))"
+check "an unchanged region is marked on a disk" on a sh -c "yes | dd of=$path bs=512 seek=$sector count=8 iflag=fullblock oflag=direct conv=notrunc"
 check "it is restored" on c vxsnap -g "$GROUP" restore vol1 source=snap1
-check "... by copying the changes" copied 5 $((BAND + 4 + AHEAD))
+check "... by copying the changes, so the mark stays" output_has '^y$' on a vxplex -g "$GROUP" dump vol1-01 $((240 * 512)) 8
+check "the mark is erased" on a dd if=/dev/zero of="$path" bs=512 seek="$sector" count=8 oflag=direct conv=notrunc
 check "it holds the moment of the snapshot" holds_the_moment b vol1
 check "the damage is gone" is_blank a vol1 200
 check "... from all plexes" plexes_equal
@@ -242,7 +245,8 @@ check "b unmounts it" on b umount /mnt
 wait_for 10 "the copy is no longer throttled" on b vxtask set slow=0 vol1
 check "the copy is resumed" copy_resume
 check "the snapback ends well" succeeded $back "$WORK/back"
-check "only the changes were copied" copied 5 $((BAND + 8 + 2 * AHEAD))
+# The 4 regions that the restore has written count as changed too.
+check "only the changes were copied" copied 5 $((BAND + 12 + 3 * AHEAD))
 check "the next snapshot is taken" timed on b vxassist -g "$GROUP" snapshot vol1 snap1
 check "what a wrote to the snapshot before its crash is gone" is_blank c snap1 100
 check "... and what b wrote before its crash" is_blank c snap1 150

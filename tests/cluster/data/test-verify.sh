@@ -23,18 +23,6 @@ found() {	# found JQ
 	json_is "$1" <"$WORK/result"
 }
 
-# Where a sector of a plex of one subdisk is: path and sector of the disk.
-place_of() {	# place_of PLEX SECTOR
-	on a vxprint -g "$GROUP" --json >"$WORK/records"
-	on a vxdisk --json list >"$WORK/disks"
-	jq -rn --slurpfile r "$WORK/records" --slurpfile d "$WORK/disks" --arg plex "$1" --argjson at "$2" '
-		$r[0].groups[0].records as $all
-		| ($all[] | select(.type == "sd" and .plex == $plex)) as $sd
-		| ($all[] | select(.type == "dm" and .name == $sd.disk)) as $dm
-		| ($d[0].disks[] | select(.disk_id == $dm.disk_id)) as $disk
-		| "\($disk.path) \($dm.public_offset + $sd.disk_offset + $at)"'
-}
-
 spoil() {	# spoil PLEX SECTOR COUNT: other bytes there
 	local path sector
 	read -r path sector <<<"$(place_of "$1" "$2")"
