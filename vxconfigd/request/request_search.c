@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "base/model/new_space.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_search.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -65,6 +66,26 @@ static struct subdisk_range volume_locate(const struct request *req, const Vx__V
 	return range;
 }
 
+/*
+ * The disks may still have old data where the volume reads as zeroes: in the range of a pass
+ * (V240), and in blank space. The first resync zeroes that upwards at once, so only its end is left
+ * out.
+ */
+static bool subdisk_awaits_zeroes(const Vx__Config *config, const struct subdisk_range *range,
+				  bool is_end)
+{
+	const Vx__Plex *plex = subdisk_plex(config, range->sd);
+	const Vx__Vol *part = plex_volume(config, plex);
+
+	if (part == NULL) {
+		return false;
+	}
+	if (volume_awaits_pass(config, part)) {
+		return is_end ? part->new_space->end >= part->len : part->new_space->first == 0;
+	}
+	return is_end && part->blank != 0;
+}
+
 /* Returns false if a part of the range lies on no disk that this node sees. */
 static bool search_add_range(struct search *search, uint64_t sector, uint64_t end)
 {
@@ -89,7 +110,9 @@ static bool search_add_range(struct search *search, uint64_t sector, uint64_t en
 						    MIN(range.length_sectors, end - sector) };
 
 		snprintf(piece.diskid, sizeof(piece.diskid), "%s", dm->diskid);
-		PROTO_ADD(search->piece, search->count, piece);
+		if (!subdisk_awaits_zeroes(config, &range, sector >= EDGE_SECTORS)) {
+			PROTO_ADD(search->piece, search->count, piece);
+		}
 		sector += piece.length_sectors;
 	}
 	return true;

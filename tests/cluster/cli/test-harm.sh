@@ -213,6 +213,17 @@ mkdir "$BACKUPS"
 check "another group and a backup are made" on a sh -ec "vxdisk setup d1 d2 d3 d4 d5 privlen=1m; vxdg -s init other d5
 	vxdg -s init data d1 d2 d3 d4; vxassist -g data make o 2m init=zero d3; vxbackup -g data make $BACKUPS o; vxdg destroy data"
 
+check "a new volume in the space of a removed file system needs no -f" on a sh -ec "vxdg -s init data d1 d2 d3 d4
+	for layout in d1 'layout=mirror d1 d2' 'layout=mirror,nolog d1 d2'; do
+		length=\$(vxassist -g data -p maxsize \$layout); vxassist -g data make o \$length d3
+		for command in 'vxmake -g data cache c cachevolname=t; vxedit -g data rm c' 'vxsnap -g data make source=o/snapvol=t'; do
+			vxassist -g data make t \$length \$layout; mkfs.ext4 -qF $RAW/t; vxedit -g data -rf rm t
+			vxassist -g data make t \$length \$layout; eval \$command; vxedit -g data -rf rm t
+		done
+		vxedit -g data -rf rm o
+	done
+	vxdg destroy data"
+
 CELLS=0 REFUSED=0
 for use in mounted-here mounted-there block-device file nbd; do
 	state gen $use
