@@ -96,7 +96,8 @@ check "... and the volume has its data" shows newer
 check "a larger mirror is made, and the group is deported" on a sh -ec "vxedit -g data -rf rm vol1 equal layers gone
 	vxassist -g data make large 40m layout=mirror,nolog init=zero d3 d4; vxdg deport data"
 check "all private regions are wiped" wipe d1 d2 d3 d4
-check "its last MiB is changed on one disk" on a dd if=/dev/urandom of=/dev/vxdisk/d4 bs=1M seek=40 count=1 oflag=direct
+# It lies behind the 4 MiB that were just freed (V246).
+check "its last MiB is changed on one disk" on a dd if=/dev/urandom of=/dev/vxdisk/d4 bs=1M seek=44 count=1 oflag=direct
 check "the restore finds that" fails_with 'at sector 79872' a sh -ec "vxconfigrestore -p data; vxconfigrestore -c data"
 check "a disk is slow" lab disk-slow a d4 1000
 on a sh -c "vxvol -g data verify large 2>/tmp/progress" >/dev/null 2>&1 &

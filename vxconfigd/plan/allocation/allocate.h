@@ -92,7 +92,6 @@ struct allocate_more {
 	size_t disk_count;
 	enum mirror_leeway leeway; /* at most */
 	uint64_t freed_since_s; /* as in struct allocate_want */
-	bool has_rivals; /* Other columns or mirrors grow too. */
 };
 
 /*

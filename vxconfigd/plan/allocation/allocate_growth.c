@@ -119,7 +119,7 @@ static bool more_take(const Vx__Config *config, const struct allocate_more *want
 	return got == want->len;
 }
 
-/* V246: a further disk could be the only one on which the next column or mirror can grow. */
+/* V246: the column gets no further disk for this, which could fail, or be needed by a mirror. */
 static void more_spare_freed(const Vx__Config *config, const struct allocate_more *want,
 			     struct allocate_want disks, struct allocate_column *column)
 {
@@ -128,12 +128,10 @@ static void more_spare_freed(const Vx__Config *config, const struct allocate_mor
 	uint64_t disk[VX_SUBDISKS_MAX];
 
 	disks.spares_freed = true;
-	if (want->has_rivals) {
-		disks.disk = disk;
-		disks.disk_count = MIN(column->extent_count, VX_COUNT_OF(disk));
-		for (size_t i = 0; i < disks.disk_count; i++) {
-			disk[i] = column->extent[i].dm_rid;
-		}
+	disks.disk = disk;
+	disks.disk_count = MIN(column->extent_count, VX_COUNT_OF(disk));
+	for (size_t i = 0; i < disks.disk_count; i++) {
+		disk[i] = column->extent[i].dm_rid;
 	}
 	if (more_take(config, want, &disks, &other, bar)) {
 		free(column->extent);

@@ -165,8 +165,6 @@ static int column_grow(struct plan_work *work, const Vx__Plex *plex, uint32_t co
 		.disk = layout->disk,
 		.disk_count = layout->disk_count,
 		.freed_since_s = layout->freed_since_s,
-		.has_rivals = plex->columns > 1 || plex_volume(work->after, plex)->upper_rid != 0 ||
-			      volume_plexes(work->after, plex_volume(work->after, plex)).data > 1,
 	};
 	struct allocate_column place = { 0 };
 	char reason[VX_REASON_MAX];
