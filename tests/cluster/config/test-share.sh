@@ -126,7 +126,8 @@ check_is "each has a line in the audit" $((2 * MANY - 1)) "$(wc -l <"$WORK/audit
 check "... the refused one, too, with the reason" output_has " aborted +$second +root .* vxassist -g $GROUP make ${second}3 1m  # .*refused by node $second" \
 	on "$first" vxdctl audit -g "$GROUP"
 check "there are fewer transactions than changes" [ "$(cut -d' ' -f1 "$WORK/audit" | sort -u | wc -l)" -lt $((2 * MANY - 1)) ]
-check_is "each has its own id" $((2 * MANY + 1)) "$(on "$first" vxdctl audit -g "$GROUP" --json | jq -r '.changes[] | select(.seq) | .transaction' | sort -u | wc -l)"
+# Each make is followed by a transaction of vxconfigd, which ends its zeroing (V240).
+check_is "each has its own id" $((2 * MANY + 1)) "$(on "$first" vxdctl audit -g "$GROUP" --json | jq -r '.changes[] | select(.seq and (tostring | test("vxconfigd reached") | not)) | .transaction' | sort -u | wc -l)"
 check "the configuration is the same everywhere" same_config
 check "something in the way goes" on "$second" rmdir "/dev/vx/rdsk/$GROUP/${second}3"
 
