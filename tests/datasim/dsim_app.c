@@ -44,6 +44,7 @@ struct client {
 	enum io_kind kind;
 	bool durable;
 	bool vague; /* when it began, nodes might read different plexes */
+	bool avoids_source;
 	uint64_t write, began, from, length, resized;
 };
 
@@ -267,8 +268,20 @@ static void read_sector(const struct client *of, uint64_t at, const uint8_t *dat
 	}
 }
 
-static void read_ends(const struct client *of, int error, const uint8_t *data)
+/* V212: for a node on which the source has failed a write, that plex is lost before its detach. */
+static bool node_avoids_source(uint32_t node)
 {
+	const struct vio *vio = node_vio(node);
+
+	return vio != NULL && ((vio->unflushed | vio->unwritten) & 1) != 0;
+}
+
+static void read_ends(struct client *of, int error, const uint8_t *data)
+{
+	if (of->avoids_source || node_avoids_source(of->node)) {
+		of->vague = true;
+		app_plex_lost();
+	}
 	for (uint64_t i = 0; i < of->length && error == 0 && resized == of->resized; i++) {
 		read_sector(of, of->from + i, data + i * VX_SECTOR);
 	}
@@ -428,6 +441,7 @@ static void client_goes(void *ctx, uint64_t arg)
 	of->began = ++moment;
 	of->resized = resized;
 	of->vague = reads_are_vague();
+	of->avoids_source = node_avoids_source(of->node);
 	of->busy = true;
 	if (of->kind != IO_READ && of->kind != IO_FLUSH) {
 		write_begins(of);

@@ -18,6 +18,7 @@
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/protocol/quiesce.h"
 #include "vxconfigd/metadata/snapshot/since.h"
 
@@ -614,6 +615,7 @@ void configd_take_over(uint64_t epoch, uint32_t members, uint32_t joiners, uint3
 	}
 	c.members = members;
 	c.master = master;
+	new_space_carry(config, epoch, VX_PROTOCOL_MAX, true);
 	maps_carry(config, epoch, true);
 	since_carry(config, epoch, false);
 	if (joiners != 0 || c.loaded == 0) {
