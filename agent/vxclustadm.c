@@ -63,6 +63,8 @@ static const struct adm_verb adm_verb_table[] = {
 	  "show whether the daemons of this node run and answer, or stop them", 0, 1 },
 	{ "resourcestate", adm_resourcestate, "[--opens] [--disks] [--read[=VOLUMES] [--except VOLUMES]] [--dgid ID] [--timeout SECONDS] [GROUP [VOLUME]]",
 	  "print what the resource agents decide by, as key=value lines", 0, 2 },
+	{ "judge", adm_judge, "monitor|start|started|stopped",
+	  "make a decision of the agent vxdg from such lines on standard input", 1, 1 },
 	{ "settings", adm_settings, "[--json] corosync|pacemaker|sbd",
 	  "print the settings that vxdctl check evaluates, as JSON", 1, 1 },
 };

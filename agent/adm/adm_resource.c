@@ -3,10 +3,13 @@
 #include "agent/adm/adm_resource.h"
 
 #include <errno.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 #include <unistd.h>
 
 #include "agent/adm/adm_monitor.h"
+#include "agent/adm/group_verdict.h"
 #include "base/errors.h"
 #include "base/ipc/ipc.h"
 #include "base/ipc/ipc_utility.h"
@@ -222,5 +225,33 @@ int adm_resourcestate(const struct adm_options *options, int count, char **word)
 		resource_print(stdout, inquiry_run(&inquiry, options->disks));
 	}
 	inquiry_forget(&inquiry);
+	return 0;
+}
+
+int adm_judge(const struct adm_options *options, int count, char **word)
+{
+	static const struct {
+		const char *name;
+		struct group_verdict (*judge)(const char *facts);
+	} questions[] = { { "monitor", group_judge_monitor },
+			  { "start", group_judge_start },
+			  { "started", group_judge_started },
+			  { "stopped", group_judge_stopped } };
+	char *facts = NULL;
+	size_t size = 0, i = 0;
+
+	(void)options, (void)count;
+	while (i < VX_COUNT_OF(questions) && strcmp(questions[i].name, word[0]) != 0) {
+		i++;
+	}
+	if (i == VX_COUNT_OF(questions)) {
+		return adm_error(ADM_USAGE, "judge: give monitor, start, started or stopped");
+	}
+
+	const struct group_verdict verdict =
+		questions[i].judge(getdelim(&facts, &size, '\0', stdin) > 0 ? facts : "");
+
+	printf("%d %s\n", verdict.status, verdict.reason);
+	free(facts);
 	return 0;
 }

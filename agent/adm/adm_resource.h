@@ -23,7 +23,7 @@ struct resource_facts {
 	const Vx__Reply *mode, *groups, *volumes, *disks;
 };
 
-adm_verb_fn adm_resourcestate;
+adm_verb_fn adm_resourcestate, adm_judge;
 
 /* Returns the entry of the named group in the reply, or NULL. The reply may be NULL. */
 const Vx__GroupInfo *resource_find_group(const Vx__Reply *reply, const char *name);

@@ -7,13 +7,16 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 
 #include "agent/adm/volume_access.h"
 #include "agent/adm/leave_policy.h"
 #include "base/model/backup_tags.h"
 #include "base/format/cow_size.h"
+#include "base/device/sysfs.h"
 #include "base/errors.h"
 #include "base/model/volume.h"
+#include "base/text.h"
 
 #define TEXT_SIZE 1024
 #define DEGRADED_NAMED_MAX 3
@@ -155,6 +158,7 @@ static void print_mapped(FILE *out, const struct resource_facts *facts)
 static void print_opens(FILE *out, const struct resource_facts *facts)
 {
 	const char *separator = "";
+	const Vx__OpenBy *user = NULL;
 	bool held = false;
 
 	append(out, "opens=");
@@ -169,6 +173,10 @@ static void print_opens(FILE *out, const struct resource_facts *facts)
 			held |= facts->volume != NULL && strcmp(open->volume, facts->volume) == 0;
 			continue;
 		}
+		if (facts->volume != NULL && strcmp(open->volume, facts->volume) == 0 &&
+		    (user == NULL || open->pid == 0)) {
+			user = open;
+		}
 		append(out, "%s%s/%s: %s", separator, open->group, open->volume, open->command);
 		if (open->pid != 0) {
 			append(out, " (pid %" PRIu32 ")", open->pid);
@@ -178,6 +186,13 @@ static void print_opens(FILE *out, const struct resource_facts *facts)
 	fputc('\n', out);
 	if (facts->volume != NULL) {
 		PRINT_LINE(out, "held=%s", yes_no(held));
+	}
+	if (user != NULL && user->pid != 0) {
+		PRINT_LINE(out, "user=process");
+		PRINT_LINE(out, "user_text=open by %s (pid %" PRIu32 ")", user->command, user->pid);
+	} else if (user != NULL) {
+		PRINT_LINE(out, "user=kernel");
+		PRINT_LINE(out, "user_text=%s", user->command);
 	}
 }
 
@@ -352,6 +367,31 @@ static void print_degraded(FILE *out, const Vx__GroupInfo *group)
 	PRINT_LINE(out, "degraded=%s", yes_no(count > 0));
 }
 
+/* vxiod makes the block devices one after the other. One with a trouble is not on its way. */
+static void print_missing(FILE *out, const Vx__GroupInfo *group)
+{
+	size_t count = 0;
+	struct stat status;
+
+	append(out, "missing_devices=");
+	for (size_t i = 0; i < group->n_vol && count < DEGRADED_NAMED_MAX; i++) {
+		const Vx__VolInfo *info = group->vol[i];
+
+		if (info->block[0] != '\0' && stat(info->block, &status) != 0) {
+			append(out, "%s%s", count++ > 0 ? " " : "", info->name);
+		}
+	}
+	fputc('\n', out);
+}
+
+static bool device_is_read_only(dev_t device)
+{
+	char directory[64], flag[8];
+
+	snprintf(directory, sizeof(directory), "/sys/dev/block/%u:%u", major(device), minor(device));
+	return sysfs_read(directory, "ro", flag, sizeof(flag)) && flag[0] == '1';
+}
+
 static void print_device(FILE *out, const Vx__VolInfo *info)
 {
 	bool is_block = info->block[0] != '\0';
@@ -361,6 +401,7 @@ static void print_device(FILE *out, const Vx__VolInfo *info)
 		     (!is_block || S_ISBLK(status.st_mode));
 
 	PRINT_LINE(out, "volume=%s", ready ? "ready" : "no_device");
+	PRINT_LINE(out, "read_only=%s", yes_no(ready && is_block && device_is_read_only(status.st_rdev)));
 	if (ready || info->trouble[0] != '\0') {
 		PRINT_LINE(out, "volume_text=%s", info->trouble);
 	} else {
@@ -419,12 +460,32 @@ static void print_access(FILE *out, const Vx__Reply *reply, const Vx__GroupInfo 
 	free(access);
 }
 
+static bool is_of_group(const struct resource_facts *facts, const Vx__DiskInfo *disk)
+{
+	return facts->dgid != NULL ? strcmp(disk->dgid, facts->dgid) == 0
+				   : strcmp(disk->group, facts->group) == 0;
+}
+
+/* A disk that was away when the group changed its kind still has the old one, so the majority counts. */
+static void print_stored_kind(FILE *out, const struct resource_facts *facts)
+{
+	int lead = 0;
+
+	for (size_t i = 0; i < facts->disks->n_disk; i++) {
+		const Vx__DiskInfo *disk = facts->disks->disk[i];
+
+		if (is_of_group(facts, disk) && text_list_has(disk->status, "online")) {
+			lead += text_list_has(disk->status, "shared") ? 1 : -1;
+		}
+	}
+	if (lead != 0) {
+		PRINT_LINE(out, "shared=%s", yes_no(lead > 0));
+	}
+}
+
 static bool is_locked_by_other(const struct resource_facts *facts, const Vx__DiskInfo *disk)
 {
-	bool meant = facts->dgid != NULL ? strcmp(disk->dgid, facts->dgid) == 0
-					 : strcmp(disk->group, facts->group) == 0;
-
-	return meant && disk->host[0] != '\0' && disk->cluster[0] == '\0' &&
+	return is_of_group(facts, disk) && disk->host[0] != '\0' && disk->cluster[0] == '\0' &&
 	       (mode_of(facts) == NULL || strcmp(disk->host, mode_of(facts)->host) != 0);
 }
 
@@ -471,6 +532,7 @@ void resource_print(FILE *out, const struct resource_facts *facts)
 		print_stopped(out, detailed);
 		print_invalid(out, detailed->config);
 		print_degraded(out, detailed);
+		print_missing(out, detailed);
 	}
 	if (facts->volume != NULL) {
 		print_volume(out, facts, detailed);
@@ -478,6 +540,7 @@ void resource_print(FILE *out, const struct resource_facts *facts)
 	if (facts->disks != NULL && listed != NULL) {
 		print_access(out, facts->disks, listed);
 	} else if (facts->disks != NULL) {
+		print_stored_kind(out, facts);
 		print_lock_hosts(out, facts);
 	}
 }

@@ -12,6 +12,7 @@ work=$(mktemp -d "${TMPDIR:-/tmp}/vxha-ocf.XXXXXX")
 trap 'rm -rf --one-file-system "$work"' EXIT
 trap 'exit 130' INT TERM HUP
 failed=0
+export REAL_VXCLUSTADM="$tree/build/bin/vxclustadm"
 
 # Never when something is mounted in there: what was removed then would be somebody else's files.
 remove_work() {

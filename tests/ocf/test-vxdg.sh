@@ -200,8 +200,12 @@ reload() {
 	started || return
 	OCF_RESKEY_activation=sr
 	export OCF_RESKEY_activation
-	run vxdg monitor 1 "activated as shared-write, not as shared-read" &&
-		run vxdg reload-agent 0 && called "vxdg -g data set activation=sr" && run vxdg monitor 0
+	echo '31 vxha vxdg ERROR V-80-1-1043 refused by node a: volume vol1 is open' >"$FAKE/fail.activation.sr"
+	run vxdg reload-agent 0 && run vxdg monitor 190 "stays shared-write" && rm "$FAKE/fail.activation.sr" &&
+		run vxdg reload-agent 0 && run vxdg monitor 0 || return
+	OCF_RESKEY_activation=rs run vxdg reload-agent 0 && OCF_RESKEY_activation=rs run vxdg monitor 190 "activation: 'rs'" || return
+	echo shared-write >"$FAKE/mode.data"
+	run vxdg monitor 1 "activated as shared-write, not as shared-read"
 }
 
 roles() {
@@ -209,7 +213,7 @@ roles() {
 	ln -s /bin/true "$work/node/bin/crm_attribute"
 	run vxdg promote 3 || return
 	export OCF_RESKEY_activation=ew OCF_RESKEY_CRM_meta_clone_max=3 OCF_RESKEY_CRM_meta_promoted_max=2
-	run vxdg start 6 "is for one node" || return
+	run vxdg start 2 "is for one node" || return
 	OCF_RESKEY_CRM_meta_promoted_max=1
 	run vxdg start 0 && called "vxdg -g data set activation=sr" && recurring && run vxdg monitor 0 &&
 		run vxdg promote 0 && called "vxdg -g data set activation=ew" && run vxdg monitor 8 &&
@@ -290,7 +294,7 @@ without_vxconfigd() {
 	run vxdg stop 0 && called "vxconfigd -k" && called "vxdg -g data set activation=off" || return
 	started && echo '8 timed out' >"$FAKE/fail.list" && run vxdg monitor 190 "not known: timed out" || return
 	rm -r "$VXHA_DEVICE_DIR/dsk/data"
-	run vxdg monitor 1 "no volume of disk group data is there"
+	run vxdg monitor 1 "disk group data has no volume here"
 }
 
 # The same when it hangs: nobody waits for it, not even one that hangs only now.
@@ -394,7 +398,8 @@ other_id() {
 	: >"$FAKE/calls"
 	OCF_RESKEY_dgid=7.8.b OCF_RESKEY_deport_on_stop=1
 	export OCF_RESKEY_dgid OCF_RESKEY_deport_on_stop
-	for action in monitor reload-agent start; do
+	run vxdg reload-agent 0 || return
+	for action in monitor start; do
 		run vxdg $action 1 "disk group data has the id 1.2.a, but this resource is for the group data with the id 7.8.b" || return
 	done
 	run vxdg stop 0 && not_called activation= && not_called deport && not_called vxvol
@@ -580,6 +585,32 @@ validate() {
 	OCF_RESKEY_volumes='*' run vxdg validate-all 6 "volumes: '*'"
 }
 
+keeps_kind() {
+	member
+	rm "$FAKE/mode.data"
+	echo shared=no >"$FAKE/disks"
+	run vxdg start 1 "is private, but this resource lacks private=1" && run vxdg stop 0 || return
+	echo shared=yes >"$FAKE/disks"
+	OCF_RESKEY_private=1 run vxdg start 1 "is shared, but this resource has private=1" && OCF_RESKEY_private=1 run vxdg stop 0 &&
+		not_called import
+}
+
+awaits_devices() {
+	member
+	echo missing_devices=vol1 >"$FAKE/keys"
+	OCF_RESKEY_CRM_meta_timeout=13000 run vxdg start 1 "has no device yet for: vol1" || return
+	(sleep 1 && rm "$FAKE/keys") &
+	run vxdg start 0
+}
+
+long_reason() {
+	member
+	echo "20 vxha vxdg ERROR V-80-1-1043 Disk group data: $(printf 'context %s: ' $(seq 12))node b: open by pid 7 (fio)" >"$FAKE/fail.activation.sw"
+	run vxdg start 1 "context 1: " || return
+	reason=${reason#*ocf-exit-reason:}
+	[ ${#reason} -le 127 ] && echo "$reason" | grep '^Disk group data: .*node b: open by pid 7 (fio)$'
+}
+
 unknown_action() {
 	member
 	run vxdg promote 3 && run vxdg usage 0
@@ -633,6 +664,9 @@ check "stop waits for open volumes and names who has them open" open_volumes
 check "stop after the node has left" left_meanwhile
 check "without the programs: not running, not installed" not_installed
 check "a promotable clone has exclusive-write while it is promoted" roles
+check "a start changes the kind of no group" keeps_kind
+check "a start ends when the devices exist" awaits_devices
+check "a long exit reason keeps its cause" long_reason
 check "validate-all" validate
 check "unknown actions" unknown_action
 finish

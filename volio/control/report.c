@@ -351,7 +351,7 @@ static void report_opens(Vx__IodReport *report, const struct iod *iod, const cha
 		    (dgid[0] != '\0' && strcmp(dgid, volume->group->dgid) != 0)) {
 			continue;
 		}
-		by = report_open(report, volume, entry->command, entry->how);
+		by = report_open(report, volume, opens_command(entry, (char[USERS_WHO_MAX]){ "" }), entry->how);
 		by->pid = (uint32_t)entry->pid;
 		by->since_s = (clock_ms() - entry->since_ms) / 1000;
 		by->write = opens_writes(&iod->opens, entry);

@@ -248,11 +248,20 @@ static const char *opens_heir(const struct open_entry *entry)
 		       : "";
 }
 
+const char *opens_command(const struct open_entry *entry, char *buffer)
+{
+	if (entry->pid == 0 || opens_heir(entry)[0] != '\0') {
+		return entry->command;
+	}
+	users_command(entry->pid, buffer, USERS_WHO_MAX);
+	return strcmp(buffer, "?") != 0 ? buffer : entry->command;
+}
+
 /* One more, if it fits and leaves room for the word about those that do not. */
 static size_t opens_text_add(const struct open_entry *entry, const char *between, char *out,
 			     size_t size)
 {
-	char text[OPENS_LINE_MAX];
+	char text[OPENS_LINE_MAX], command[USERS_WHO_MAX];
 	size_t length = (size_t)snprintf(text, sizeof(text), "%s%s/%s: ", between,
 					 entry->volume->conf->group, entry->volume->conf->name);
 
@@ -260,7 +269,7 @@ static size_t opens_text_add(const struct open_entry *entry, const char *between
 		length += (size_t)snprintf(text + length, sizeof(text) - length, "%s", entry->command);
 	} else {
 		length += (size_t)snprintf(text + length, sizeof(text) - length,
-					   "open by pid %d (%s) since %llu s%s", (int)entry->pid, entry->command,
+					   "open by pid %d (%s) since %llu s%s", (int)entry->pid, opens_command(entry, command),
 					   (unsigned long long)(clock_ms() - entry->since_ms) / 1000,
 					   opens_heir(entry));
 	}

@@ -53,6 +53,8 @@ void opens_remove(struct opens *opens, struct open_entry *entry);
 void opens_remove_all(struct opens *opens, const struct volume *volume, const char *how);
 /* Is it one of them? Handles come back from outside. */
 bool opens_has(const struct opens *opens, const struct open_entry *entry);
+/* A shell opens a file before it runs the program, so this is the present name. The buffer has USERS_WHO_MAX bytes. */
+const char *opens_command(const struct open_entry *entry, char *buffer);
 bool opens_is_of_block(const struct open_entry *entry);
 /* The entry of its block device does not count here. */
 bool opens_has_of(const struct opens *opens, const struct volume *volume);

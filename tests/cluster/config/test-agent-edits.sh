@@ -1,0 +1,97 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=150 cpu=70
+#
+# With a service running, each parameter in the metadata of the agents gets a new value, another spelling, a typo and no value,
+# with pcs and crmsh in turn. Only the parameters that ocf_vxha_vxclust(7) lists restart the service. A typo is reported.
+#
+#	a, b with Pacemaker: sleep -> ext4 -> /dev/vx/dsk/data/db (exclusive)
+# shellcheck source=tests/lab/testlib.sh
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/story/check.sh
+. "$TEST_DIR/../story/check.sh"
+
+declare -A RESOURCE=([vxclust]=vxclust [vxdg]=vxdg-data [vxvol]=db-vol)
+edits=0
+
+xpath() {	# xpath AGENT EXPRESSION: prints the values of attributes, one in a line
+	"$TREE/ocf/$1" meta-data | { xmllint --xpath "$2" - 2>/dev/null || true; } | sed 's/^ *[a-z-]*="\(.*\)"$/\1/'
+}
+
+# Prints a new value, another spelling of the default, and a typo. A text without a default takes the name of a volume.
+values_of() {	# values_of AGENT PARAMETER
+	local content="//parameter[@name='$2']/content" default
+
+	default=$(xpath "$1" "$content/@default")
+	case $(xpath "$1" "$content/@type"):$default in
+	boolean:1 | boolean:true) echo 0 True ture ;;
+	boolean:*) echo 1 No flase ;;
+	select:*) echo "$(xpath "$1" "$content/option/@value" | grep -vx "$default" | sed -n 2p) ${default^^} ${default}x" ;;
+	*:[0-9]*) echo "$((default + 1)) ${default}s ${default}x" ;;
+	*) echo db db,db d/b ;;
+	esac
+}
+
+edit() {	# edit RESOURCE PARAMETER VALUE
+	if ((edits++ % 2)); then
+		on a pcs resource update --force "$1" "$2=$3"
+	elif [ -z "$3" ]; then
+		on a crm resource param "$1" delete "$2"
+	else
+		on a crm resource param "$1" set "$2" "$3"
+	fi && on a crm_resource --wait --timeout 120s
+}
+
+service_runs() {
+	on a sh -ec 'kill -0 "$(cat /tmp/service)"; touch /mnt/file'
+}
+
+# A restart would only repeat the set-up, so the scheduler is asked for its plan.
+would_restart() {	# would_restart RESOURCE PARAMETER VALUE
+	on a sh -ec "cibadmin -Q >/tmp/cib.xml; CIB_file=/tmp/cib.xml crm_resource -r $1 --force --set-parameter $2 --parameter-value '$3'
+		crm_simulate -R -x /tmp/cib.xml | grep -E 'Restart +db-fs'"
+}
+
+listed_in_manual() {
+	sed -n "/^.Sh EDITS/,/^.Sh F/s/^.It Xr ocf_vxha_$1 7 Ta //p" "$TREE/man/ocf_vxha_vxclust.7" | sed 's/Ic //; s/ , / /g'
+}
+
+lab_start 2 --pacemaker --disks 3
+story_need group
+check "a volume gets a file system" on a sh -ec 'vxassist -g data make db 8m exclusive=on; mkfs.ext4 -q /dev/vx/dsk/data/db'
+check "the disk group becomes a resource" load_example crm shared-group DG=data
+check "an application uses the file system" on a sh -ec 'mount /dev/vx/dsk/data/db /mnt; cd /mnt
+	setsid sleep 9000 </dev/null >/dev/null 2>&1 & echo $! >/tmp/service'
+check "Pacemaker adopts it" on a crm -F -w configure <<'END'
+primitive db-vol ocf:vxha:vxvol params diskgroup=data volume=db op monitor interval=20s
+primitive db-fs ocf:heartbeat:Filesystem params device=/dev/vx/dsk/data/db directory=/mnt fstype=ext4 op monitor interval=60s
+group db db-vol db-fs meta resource-stickiness=100
+order db-after-data Mandatory: vxdg-data-clone db
+colocation db-with-data inf: db vxdg-data-clone
+commit
+END
+wait_for 60 "... and holds the volume" output_has 'held by vxvol hold' on a vxclustadm volumes
+check "... without an interruption" service_runs
+
+for agent in vxclust vxdg vxvol; do
+	resource=${RESOURCE[$agent]} restarting=()
+	for parameter in $(xpath $agent '//parameter/@name'); do
+		read -r new spelling typo < <(values_of $agent "$parameter")
+		if would_restart "$resource" "$parameter" "${new}2" >/dev/null; then
+			restarting+=("$parameter")
+			continue
+		fi
+		for value in "$new" "$spelling" "$typo" ''; do
+			check "$agent: $parameter='$value'" edit "$resource" "$parameter" "$value"
+			check "... leaves the service running" service_runs
+			report=$(on a crm_resource --resource "$resource" --force-check 2>&1 || true)
+			case $value in
+			"$typo") check "... and is reported" grep -F "$parameter: '$typo'" <<<"$report" ;;
+			"$spelling" | '') check "... and is accepted" not grep -F "$parameter: " <<<"$report" ;;
+			esac
+		done
+	done
+	check_is "$agent: the manual lists the parameters that restart the service" "$(listed_in_manual $agent)" "${restarting[*]}"
+done
+echo "# $edits edits"
+check_is "no node was fenced" 0 "$(fenced_sum)"

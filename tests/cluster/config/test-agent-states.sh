@@ -1,0 +1,104 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# test: tier=ci lab=own seconds=120 cpu=15
+#
+# Each action in the metadata of vxdg and vxvol, and the monitor of vxclust, in each state of node a: its exit code and its reason.
+# shellcheck source=tests/lab/testlib.sh
+. "$(dirname "$0")/../../lab/testlib.sh"
+# shellcheck source=tests/cluster/disks/changelib.sh
+. "$TEST_DIR/../cluster/disks/changelib.sh"
+
+# An action that a row does not name has the result of this one. A row's actions run in its order, and the others before them.
+USUAL='meta-data=0,validate-all=0,reload-agent=0,promote=3,demote=3'
+
+# state | agent | ACTION=STATUS[:REASON], ...
+TABLE=(
+	'down|vxclust|monitor=7'
+	'down|vxdg|monitor=7,start=1:vxiod is not running,stop=0'
+	'down|vxvol|monitor=7,start=1:is not known,stop=0'
+	'sound|vxclust|monitor=0'
+	'sound|vxdg|start=0,monitor=0,stop=0,monitor=7,start=0'
+	'sound|vxvol|monitor=7,start=0,monitor=0,stop=0'
+	'used_elsewhere|vxclust|monitor=0'
+	'used_elsewhere|vxvol|monitor=7,start=1:node b.*sleep,stop=0'
+	'used_elsewhere|vxdg|monitor=0,stop=0,start=0'
+	'used_here|vxvol|monitor=0,start=0,stop=1:still in use on this node: mounted at /mnt'
+	'used_here|vxdg|monitor=0,start=0,stop=1:mounted at /mnt'
+	'degraded|vxclust|monitor=0'
+	'degraded|vxdg|start=0,monitor=190:less redundancy: vol1,stop=0,start=0'
+	'degraded|vxvol|start=0,monitor=0,stop=0'
+	'deported|vxclust|monitor=0'
+	'deported|vxvol|monitor=7,start=1:is not imported,stop=0'
+	'deported|vxdg|monitor=7,stop=0,start=0,monitor=0'
+	'frozen|vxclust|monitor=0'
+	'frozen|vxvol|monitor=7,start=1:no answer,stop=0'
+	'frozen|vxdg|monitor=190:less redundancy,start=1:no answer,stop=0'
+	'joining|vxclust|monitor=0'
+	'joining|vxvol|monitor=7,start=1:is not known,stop=0'
+	'joining|vxdg|monitor=7,start=1:is not imported,stop=0'
+)
+
+enter_down() {
+	:
+}
+
+enter_sound() {
+	start_all && on a sh -ec 'vxdisk setup d1 d2 d3; vxdg -s init data d1 d2 d3
+		vxassist -g data make vol1 8m layout=mirror logtype=drl exclusive=on d1 d2; mkfs.ext4 -q /dev/vx/dsk/data/vol1'
+}
+
+enter_used_elsewhere() {
+	poll 20 - on b sh -c 'exec </dev/vx/rdsk/data/vol1; setsid -f sleep 600 >/dev/null 2>&1'
+}
+
+enter_used_here() {
+	on b pkill -x sleep && poll 20 - on a mount -w /dev/vx/dsk/data/vol1 /mnt
+}
+
+enter_degraded() {
+	on a sh -ec 'umount /mnt; vxvol -g data release vol1; vxplex -g data det vol1-02'
+}
+
+enter_deported() {
+	on a vxdg deport data
+}
+
+enter_frozen() {
+	lab autoboot off && lab crash b && lab crash c && poll 30 - output_has reconfiguring=yes on a vxclustadm resourcestate
+}
+
+enter_joining() {
+	lab crash a && lab boot a && poll 30 - daemons_start a && on a setsid -f vxclustadm startnode >/dev/null 2>&1 &&
+		poll 30 - output_has node=joining on a vxclustadm resourcestate
+}
+
+# An action that is to fail gets a short time-out.
+gives() {	# gives AGENT ACTION STATUS REASON
+	local status=0 said
+
+	said=$(on a env OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE="$1" OCF_RESKEY_diskgroup=data OCF_RESKEY_volume=vol1 \
+		OCF_RESKEY_CRM_meta_timeout="$([[ $3 == 1 || $state == frozen || $state == joining ]] && echo 14000 || echo 120000)" \
+		"/usr/lib/ocf/resource.d/vxha/$1" "$2" 2>&1) || status=$?
+	said=$(sed -n 's/^ocf-exit-reason://p' <<<"$said" | tail -n 1)
+	echo "status $status: $said"
+	[[ $status == "$3" && ${said:0:127} =~ $4 ]]
+}
+
+lab_start 3 --disks 3
+state='' cells=0
+for row in "${TABLE[@]}"; do
+	IFS='|' read -r next agent named <<<"$row"
+	[ "$next" = "$state" ] || check "the state is: $next" "enter_$next"
+	state=$next results=''
+	for action in $("$TREE/ocf/$agent" meta-data | sed -n 's/^<action name="\([a-z-]*\)".*/\1/p' | sort -u); do
+		# The start and the stop of vxclust make the states, and need Pacemaker.
+		[[ ,$named == *,$action=* || $agent:$action == vxclust:st* ]] || results+=$(grep -o "\b$action=[0-9]*" <<<"$USUAL"),
+	done
+	IFS=, read -ra results <<<"$results$named"
+	for result in "${results[@]}"; do
+		IFS=: read -r status reason <<<"${result#*=}"
+		check "$state: $agent $result" gives "$agent" "${result%%=*}" "$status" "$reason"
+		cells=$((cells + 1))
+	done
+done
+echo "# $cells cells"
