@@ -16,7 +16,6 @@
 #include "base/device/sysfs.h"
 #include "base/errors.h"
 #include "base/model/volume.h"
-#include "base/text.h"
 
 #define TEXT_SIZE 1024
 #define DEGRADED_NAMED_MAX 3
@@ -388,7 +387,8 @@ static bool device_is_read_only(dev_t device)
 {
 	char directory[64], flag[8];
 
-	snprintf(directory, sizeof(directory), "/sys/dev/block/%u:%u", major(device), minor(device));
+	snprintf(directory, sizeof(directory), "/sys/dev/block/%u:%u", major(device),
+		 minor(device));
 	return sysfs_read(directory, "ro", flag, sizeof(flag)) && flag[0] == '1';
 }
 
@@ -401,7 +401,8 @@ static void print_device(FILE *out, const Vx__VolInfo *info)
 		     (!is_block || S_ISBLK(status.st_mode));
 
 	PRINT_LINE(out, "volume=%s", ready ? "ready" : "no_device");
-	PRINT_LINE(out, "read_only=%s", yes_no(ready && is_block && device_is_read_only(status.st_rdev)));
+	PRINT_LINE(out, "read_only=%s",
+		   yes_no(ready && is_block && device_is_read_only(status.st_rdev)));
 	if (ready || info->trouble[0] != '\0') {
 		PRINT_LINE(out, "volume_text=%s", info->trouble);
 	} else {
@@ -460,32 +461,12 @@ static void print_access(FILE *out, const Vx__Reply *reply, const Vx__GroupInfo 
 	free(access);
 }
 
-static bool is_of_group(const struct resource_facts *facts, const Vx__DiskInfo *disk)
-{
-	return facts->dgid != NULL ? strcmp(disk->dgid, facts->dgid) == 0
-				   : strcmp(disk->group, facts->group) == 0;
-}
-
-/* A disk that was away when the group changed its kind still has the old one, so the majority counts. */
-static void print_stored_kind(FILE *out, const struct resource_facts *facts)
-{
-	int lead = 0;
-
-	for (size_t i = 0; i < facts->disks->n_disk; i++) {
-		const Vx__DiskInfo *disk = facts->disks->disk[i];
-
-		if (is_of_group(facts, disk) && text_list_has(disk->status, "online")) {
-			lead += text_list_has(disk->status, "shared") ? 1 : -1;
-		}
-	}
-	if (lead != 0) {
-		PRINT_LINE(out, "shared=%s", yes_no(lead > 0));
-	}
-}
-
 static bool is_locked_by_other(const struct resource_facts *facts, const Vx__DiskInfo *disk)
 {
-	return is_of_group(facts, disk) && disk->host[0] != '\0' && disk->cluster[0] == '\0' &&
+	bool meant = facts->dgid != NULL ? strcmp(disk->dgid, facts->dgid) == 0
+					 : strcmp(disk->group, facts->group) == 0;
+
+	return meant && disk->host[0] != '\0' && disk->cluster[0] == '\0' &&
 	       (mode_of(facts) == NULL || strcmp(disk->host, mode_of(facts)->host) != 0);
 }
 
@@ -540,7 +521,6 @@ void resource_print(FILE *out, const struct resource_facts *facts)
 	if (facts->disks != NULL && listed != NULL) {
 		print_access(out, facts->disks, listed);
 	} else if (facts->disks != NULL) {
-		print_stored_kind(out, facts);
 		print_lock_hosts(out, facts);
 	}
 }

@@ -96,16 +96,15 @@ static struct group_verdict judge_identity(const char *facts)
 	if (IS("group", "other")) {
 		struct group_verdict verdict = { .status = VERDICT_FAILED };
 
-		snprintf(
-			verdict.reason, sizeof(verdict.reason),
-			"%s, but this resource is for the group %.31s with the id %.63s; deport that group, or correct dgid",
-			FACT("group_text"), FACT("name"), FACT("dgid"));
+		snprintf(verdict.reason, sizeof(verdict.reason),
+			 "%s, but this resource is for the group %.31s with the id %.63s; deport "
+			 "that group, or correct dgid",
+			 FACT("group_text"), FACT("name"), FACT("dgid"));
 		return verdict;
 	}
-	if (!IS("group", "disabled") && IS("shared", is_private ? "yes" : "no")) {
-		return say(facts, VERDICT_FAILED, "is %s, but this resource %s private=1%s",
-			   is_private ? "shared" : "private", is_private ? "has" : "lacks",
-			   IS("group", "absent") ? "; only an import by hand changes its kind" : "");
+	if (IS("group", "enabled") && IS("shared", is_private ? "yes" : "no")) {
+		return say(facts, VERDICT_FAILED, "is %s, but this resource %s private=1",
+			   is_private ? "shared" : "private", is_private ? "has" : "lacks");
 	}
 	return plain(VERDICT_SUCCESS);
 }
@@ -114,15 +113,16 @@ static struct group_verdict judge_identity(const char *facts)
 static struct group_verdict judge_unknown(const char *facts, const char *why_key)
 {
 	if (IS("mapped", "no")) {
-		return gone(facts,
-			    say(facts, VERDICT_FAILED, "has no volume here, and %s", FACT(why_key)));
+		return gone(facts, say(facts, VERDICT_FAILED, "has no volume here, and %s",
+				       FACT(why_key)));
 	}
 	return IS("reconfiguring", "yes") ? plain(VERDICT_SUCCESS)
 					  : say(facts, VERDICT_DEGRADED,
 						"works, its state is not known: %s", FACT(why_key));
 }
 
-/* A stop would bring back no disk. It would take the volumes from their users, or have this node fenced. */
+/* A stop would bring back no disk. It would take the volumes from their users, or have this node
+ * fenced. */
 static struct group_verdict judge_disabled(const char *facts)
 {
 	if ((IS("probe", "yes") || !IS("started", "yes")) && IS("mapped", "no")) {
@@ -133,13 +133,14 @@ static struct group_verdict judge_disabled(const char *facts)
 			       ? say(facts, VERDICT_DEGRADED,
 				     "waits for its disks, which no other node is known to access")
 			       : say(facts, VERDICT_FAILED,
-				     "is disabled on this node; vxdg list %s says why", FACT("name"));
+				     "is disabled on this node; vxdg list %s says why",
+				     FACT("name"));
 	}
-	return IS("reconfiguring", "yes")
-		       ? plain(VERDICT_SUCCESS)
-		       : say(facts, VERDICT_DEGRADED,
-			     "is disabled until enough of its disks are seen; vxdg -s import %s says why",
-			     FACT("name"));
+	return IS("reconfiguring", "yes") ? plain(VERDICT_SUCCESS)
+					  : say(facts, VERDICT_DEGRADED,
+						"is disabled until enough of its disks are seen; "
+						"vxdg -s import %s says why",
+						FACT("name"));
 }
 
 static struct group_verdict judge_read(const char *facts)
@@ -149,7 +150,8 @@ static struct group_verdict judge_read(const char *facts)
 	}
 	return IS("verdict", "ok")
 		       ? plain(VERDICT_SUCCESS)
-		       : pass_on(facts, IS("verdict", "degraded") ? VERDICT_DEGRADED : VERDICT_FAILED,
+		       : pass_on(facts,
+				 IS("verdict", "degraded") ? VERDICT_DEGRADED : VERDICT_FAILED,
 				 "verdict_text");
 }
 
@@ -157,7 +159,8 @@ static struct group_verdict judge_read(const char *facts)
 static struct group_verdict judge_health(const char *facts)
 {
 	if (!IS("activation", FACT("wanted")) && !IS("activation", "")) {
-		return say(facts, VERDICT_DEGRADED, "stays %s; vxdg -g %s set activation=%s says why",
+		return say(facts, VERDICT_DEGRADED,
+			   "stays %s; vxdg -g %s set activation=%s says why",
 			   mode_name(facts, "activation"), FACT("name"), FACT("wanted"));
 	}
 	if (IS("activation", "off")) {
@@ -239,7 +242,8 @@ struct group_verdict group_judge_monitor(const char *facts)
 	return IS("group", "enabled") ? judge_enabled(facts) : judge_disabled(facts);
 }
 
-/* Only the resource vxclust starts vxiod and vxclustd, and Pacemaker does not get to that meanwhile. */
+/* Only the resource vxclust starts vxiod and vxclustd, and Pacemaker does not get to that
+ * meanwhile. */
 struct group_verdict group_judge_start(const char *facts)
 {
 	const char *why_key = daemon_ails(facts, "vxiod")      ? "vxiod_text"
@@ -263,16 +267,18 @@ struct group_verdict group_judge_started(const char *facts)
 {
 	struct group_verdict verdict = judge_read(facts);
 
-	if (verdict.status == VERDICT_DEGRADED && IS("group", "disabled") && !IS("private", "yes")) {
+	if (verdict.status == VERDICT_DEGRADED && IS("group", "disabled") &&
+	    !IS("private", "yes")) {
 		verdict.status = VERDICT_FAILED;
 	}
 	if (verdict.status != VERDICT_SUCCESS && verdict.status != VERDICT_DEGRADED) {
 		verdict.status = VERDICT_FAILED;
 		return verdict;
 	}
-	return IS("missing_devices", "") ? plain(VERDICT_SUCCESS)
-					 : say(facts, VERDICT_ASK_AGAIN, "has no device yet for: %s",
-					       FACT("missing_devices"));
+	return IS("missing_devices", "")
+		       ? plain(VERDICT_SUCCESS)
+		       : say(facts, VERDICT_ASK_AGAIN, "has no device yet for: %s",
+			     FACT("missing_devices"));
 }
 
 struct group_verdict group_judge_stopped(const char *facts)
@@ -281,7 +287,7 @@ struct group_verdict group_judge_stopped(const char *facts)
 			      (IS("node", "out") && IS("mapped", "no"));
 	const bool is_off = IS("group", "enabled") ? IS("activation", "off")
 						   : IS("group", "absent") && IS("mapped", "no");
-	const bool is_other = !IS("group", "absent") && judge_identity(facts).status != VERDICT_SUCCESS;
+	const bool is_other = judge_identity(facts).status != VERDICT_SUCCESS;
 
 	return plain(has_left || is_off || is_other ? VERDICT_SUCCESS : VERDICT_FAILED);
 }

@@ -2,8 +2,8 @@
 /*
  * The decisions of the resource agent vxdg (V79, V201). Pure.
  *
- * The facts are key=value lines: those of "vxclustadm resourcestate", and those that the agent knows
- * of its resource. vxclustadm(8) lists both. Of two lines with one key the later counts.
+ * The facts are key=value lines: those of "vxclustadm resourcestate", and those that the agent
+ * knows of its resource. vxclustadm(8) lists both. Of two lines with one key the later counts.
  */
 #ifndef VX_AGENT_ADM_GROUP_VERDICT_H
 #define VX_AGENT_ADM_GROUP_VERDICT_H
@@ -27,7 +27,8 @@ struct group_verdict {
 };
 
 struct group_verdict group_judge_monitor(const char *facts);
-/* Fails if no import or activation can succeed on this node, or if it would change the group's kind. */
+/* Fails if no import or activation can succeed on this node, or if it would change the group's
+ * kind. */
 struct group_verdict group_judge_start(const char *facts);
 /* Judges a start that has activated the group, and has read its volumes. */
 struct group_verdict group_judge_started(const char *facts);

@@ -44,7 +44,7 @@ life() {
 imports() {
 	member
 	rm "$FAKE/mode.data"
-	run vxdg monitor 7 && run vxdg start 0 && called "vxdg -s import data" && run vxdg monitor 0
+	run vxdg monitor 7 && run vxdg start 0 && called "vxdg -s -o keepkind import data" && run vxdg monitor 0
 }
 
 import_fails() {
@@ -61,7 +61,7 @@ import_hopeless() {
 	rm "$FAKE/mode.data"
 	echo '9 vxha vxdg ERROR V-80-1-1008 Disk group data: import failed: node b sees no disk of it' >"$FAKE/fail.import"
 	run vxdg start 1 "is not imported: Disk group data: import failed: node b sees no disk of it" || return
-	equal "looks at the disks" "$(grep -cx 'vxdg -s import data' "$FAKE/calls")" 10
+	equal "looks at the disks" "$(grep -cx 'vxdg -s -o keepkind import data' "$FAKE/calls")" 10
 }
 
 # A group that is disabled: the reason, and not the whole time-out. While vxconfigd comes back it is waited for.
@@ -384,7 +384,7 @@ by_id() {
 	echo data >"$FAKE/name.7.8.b"
 	OCF_RESKEY_dgid=7.8.b
 	export OCF_RESKEY_dgid
-	run vxdg start 0 && called "vxdg -s import 7.8.b" && not_called "import data" && run vxdg monitor 0 &&
+	run vxdg start 0 && called "vxdg -s -o keepkind import 7.8.b" && not_called "import data" && run vxdg monitor 0 &&
 		run vxdg stop 0 && called "vxdg -g data set activation=off" || return
 	rm "$FAKE/mode.data"
 	echo logs >"$FAKE/name.7.8.b"
@@ -585,16 +585,6 @@ validate() {
 	OCF_RESKEY_volumes='*' run vxdg validate-all 6 "volumes: '*'"
 }
 
-keeps_kind() {
-	member
-	rm "$FAKE/mode.data"
-	echo shared=no >"$FAKE/disks"
-	run vxdg start 1 "is private, but this resource lacks private=1" && run vxdg stop 0 || return
-	echo shared=yes >"$FAKE/disks"
-	OCF_RESKEY_private=1 run vxdg start 1 "is shared, but this resource has private=1" && OCF_RESKEY_private=1 run vxdg stop 0 &&
-		not_called import
-}
-
 awaits_devices() {
 	member
 	echo missing_devices=vol1 >"$FAKE/keys"
@@ -664,7 +654,6 @@ check "stop waits for open volumes and names who has them open" open_volumes
 check "stop after the node has left" left_meanwhile
 check "without the programs: not running, not installed" not_installed
 check "a promotable clone has exclusive-write while it is promoted" roles
-check "a start changes the kind of no group" keeps_kind
 check "a start ends when the devices exist" awaits_devices
 check "a long exit reason keeps its cause" long_reason
 check "validate-all" validate

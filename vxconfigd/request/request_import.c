@@ -104,6 +104,11 @@ static int import_check_disks(struct import *import, const Vx__Config *config)
 					   disk_exporter(req->configd->disks, config->dm[i]->diskid));
 		}
 	}
+	if (request_flags(req->request).keeps_kind && config->dg->shared == req->configd->is_private) {
+		return message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED, config->dg->name,
+				   config->dg->shared ? "it is shared, and -o keepkind does not make it private"
+						      : "it is private, and -o keepkind does not make it shared");
+	}
 	if (request_flags(req->request).degraded) {
 		return 0;
 	}

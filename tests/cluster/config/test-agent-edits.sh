@@ -5,7 +5,7 @@
 # With a service running, each parameter in the metadata of the agents gets a new value, another spelling, a typo and no value,
 # with pcs and crmsh in turn. Only the parameters that ocf_vxha_vxclust(7) lists restart the service. A typo is reported.
 #
-#	a, b with Pacemaker: sleep -> ext4 -> /dev/vx/dsk/data/db (exclusive)
+#	a, b, c with Pacemaker: sleep -> ext4 -> /dev/vx/dsk/data/db (exclusive)
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -56,7 +56,7 @@ listed_in_manual() {
 	sed -n "/^.Sh EDITS/,/^.Sh F/s/^.It Xr ocf_vxha_$1 7 Ta //p" "$TREE/man/ocf_vxha_vxclust.7" | sed 's/Ic //; s/ , / /g'
 }
 
-lab_start 2 --pacemaker --disks 3
+lab_start 3 --pacemaker --disks 3
 story_need group
 check "a volume gets a file system" on a sh -ec 'vxassist -g data make db 8m exclusive=on; mkfs.ext4 -q /dev/vx/dsk/data/db'
 check "the disk group becomes a resource" load_example crm shared-group DG=data

@@ -29,10 +29,11 @@ TABLE=(
 	'degraded|vxvol|start=0,monitor=0,stop=0'
 	'deported|vxclust|monitor=0'
 	'deported|vxvol|monitor=7,start=1:is not imported,stop=0'
-	'deported|vxdg|monitor=7,stop=0,start=0,monitor=0'
+	'deported|vxdg|monitor=7,stop=0,start=0,monitor=190'
+	'private|vxdg|monitor=7,start=1:is private.*lacks private=1,stop=0'
 	'frozen|vxclust|monitor=0'
 	'frozen|vxvol|monitor=7,start=1:no answer,stop=0'
-	'frozen|vxdg|monitor=190:less redundancy,start=1:no answer,stop=0'
+	'frozen|vxdg|monitor=190:less redundancy,start=1:waits for the cluster reconfiguration,stop=0'
 	'joining|vxclust|monitor=0'
 	'joining|vxvol|monitor=7,start=1:is not known,stop=0'
 	'joining|vxdg|monitor=7,start=1:is not imported,stop=0'
@@ -48,7 +49,9 @@ enter_sound() {
 }
 
 enter_used_elsewhere() {
-	poll 20 - on b sh -c 'exec </dev/vx/rdsk/data/vol1; setsid -f sleep 600 >/dev/null 2>&1'
+	poll 20 - on b head -c 1 /dev/vx/rdsk/data/vol1 &&
+		on b setsid -f sh -c 'exec sleep 600 </dev/vx/rdsk/data/vol1 >/dev/null 2>&1' >/dev/null 2>&1 &&
+		poll 20 - output_has sleep on b vxclustadm volumes
 }
 
 enter_used_here() {
@@ -63,8 +66,12 @@ enter_deported() {
 	on a vxdg deport data
 }
 
+enter_private() {
+	on a sh -ec 'vxdg deport data; vxdg import data; vxdg deport data; rm /run/vxha/vxdg.data'
+}
+
 enter_frozen() {
-	lab autoboot off && lab crash b && lab crash c && poll 30 - output_has reconfiguring=yes on a vxclustadm resourcestate
+	on a sh -ec 'vxdg -s import data; vxvol -g data startall' && lab autoboot off && lab crash b && lab crash c && poll 30 - output_has reconfiguring=yes on a vxclustadm resourcestate
 }
 
 enter_joining() {
