@@ -18,6 +18,7 @@
 #include "agent/adm/adm_leave.h"
 #include "agent/adm/adm_member.h"
 #include "agent/adm/adm_query.h"
+#include "agent/adm/adm_refresh.h"
 #include "agent/adm/adm_resource.h"
 #include "agent/adm/adm_settings.h"
 #include "agent/adm/adm_volumes.h"
@@ -55,6 +56,8 @@ static const struct adm_verb adm_verb_table[] = {
 	{ "getpreference", adm_getpreference, "[--json]", "print this node's preference", 0, 0 },
 	{ "fenced", adm_fenced, "[--json] NODE...",
 	  "show when Pacemaker last fenced the nodes", 0, VX_NODES_MAX },
+	{ "refresh", adm_refresh, "",
+	  "store Pacemaker's fencings, and which disk groups have a resource; vxha does this by itself", 0, 0 },
 	{ "coverage", adm_coverage, "[--json] [--fenced NODE] [--private GROUP | DEVICE...]",
 	  "do fence_scsi and fence_mpath protect the shared disks? Exit status 2: no", 0, VX_DISKS_MAX },
 	{ "volumes", adm_volumes, "[--json] [--shared] [GROUP...]",

@@ -385,6 +385,10 @@
 	X(V157_FILL, "a plex that joins a stopped volume is filled before it is read") \
 	X(V157_SOURCE, "only a volume without a data plex takes a plex as its content") \
 	X(D44_GUARD, "vxconfigd writes no copy on a disk whose lease it has lost") \
+	X(T45_JOIN, "a group that has a resource is off on a node that joins") \
+	X(T45_IMPORT, "such a group is off on all nodes after an import") \
+	X(T45_KEEP, "a member keeps its mode of such a group when its vxconfigd has lost its runtime state") \
+	X(T46_LATER, "a stored fencing does not clear a lock that was taken after it") \
 	X(T22_NEWEST, "the newest configuration decides between labels that disagree") \
 	X(T23_WATCH, "only -C takes a group from an owner that is alive") \
 	X(T24_IDENTITY, "a host with a new name keeps its groups") \

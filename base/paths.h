@@ -18,6 +18,8 @@ int path_conf_file_use(const char *path);
 #define PATH_GROUP_NOTES "configd.groups" /* in the run folder: groups that vxconfigd runs */
 #define PATH_PRIVATE_NOTES "configd.private" /* the same for private groups; absent if there is none */
 #define PATH_LEASE_HOLDER "lease.holder" /* in the run folder: the holder id of this boot (D41) */
+#define PATH_MANAGED_GROUPS "managed.groups" /* in the run directory (T45) */
+#define PATH_FENCINGS "fenced" /* in the state directory, with a file for each node (T46) */
 #define PATH_NODE_STATE "vxclustd.state" /* in the state folder (R7) */
 #define PATH_GROUP_MEMORY "groups" /* in the state folder (D19) */
 #define PATH_HOST_ID "hostid" /* in the state folder (T24) */

@@ -97,7 +97,7 @@ LIFE_WRAP := conf_get open close pread pwrite pwritev2 fallocate fdatasync fsync
 	close_range udid_of_fd udid_is_global realpath stat fstat statx blkid_do_probe conf_text_read adm_daemons_ask cow_writers_note cow_stream_lead \
 	glob sem_wait sem_post io_submit io_request_put copy_run volume_read \
 	request_gather answers_add drl_disk_tell_damage plan_instant_event flock image_catch_signals image_write_full image_write_changes image_restore \
-	image_chain_open image_export_is_writable
+	image_chain_open image_export_is_writable cib_load_live
 $(B)/lifesim/%.o: %.c $(PB)
 	$(call say,CC,$< (lifesim))
 	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -DVX_MUTANTS -MMD -MP -c -o $@ $<

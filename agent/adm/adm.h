@@ -64,6 +64,7 @@ typedef int adm_verb_fn(const struct adm_options *options, int count, char **wor
 	  "this node stays in the cluster: after %u s a disk has still not answered its I/O; restore the path, or fence the node") \
 	X(STOP_HANG_YIELDS, 2028, \
 	  "this node stays in the cluster until a disk has answered its I/O, and Pacemaker should not wait for that") \
+	X(NOT_STORED, 2055, "cannot store %s in %s: %s; as root, make that directory writable and run vxclustadm refresh") \
 	X(COVERAGE_CIB, 2040, "cannot read Pacemaker's configuration: %s") \
 	X(COVERAGE_DISKS, 2041, "cannot get the list of disks from vxconfigd: %s") \
 	X(COVERAGE_UNKNOWN, 2042, "device %s is not known on this node (vxdisk list shows the devices)") \

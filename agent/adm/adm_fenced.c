@@ -14,6 +14,7 @@
 #include "agent/adm/adm_json.h"
 #include "agent/adm/adm_query.h"
 #include "agent/pacemaker/fence_helper.h"
+#include "agent/pacemaker/fence_store.h"
 #include "agent/pacemaker/fencer.h"
 #include "base/limits.h"
 
@@ -24,6 +25,7 @@ static void fenced_on_entry(void *ctx, const struct fencer_entry *entry)
 	node->pending = node->pending || entry->pending;
 	if (!entry->pending && entry->when_s > node->when_s) {
 		node->when_s = entry->when_s;
+		(void)fence_store_add(entry->node, entry->when_s); /* Only root can. */
 	}
 }
 
@@ -50,7 +52,8 @@ static void fenced_show(const struct adm_fenced_node *node)
 			strftime(text, sizeof(text), "%Y-%m-%d %H:%M:%S", &local);
 		}
 	}
-	printf("%s: last fenced: %s%s\n", node->name, text,
+	printf("%s: last fenced: %s%s%s\n", node->name, text,
+	       node->is_stored ? " (no longer in Pacemaker's history)" : "",
 	       node->pending ? " (is being fenced now)" : "");
 }
 
@@ -68,20 +71,42 @@ static bool fenced_is_foreign(const struct adm_fenced_node *node, const Vx__AdmS
 	return state->n_node > 0 && node->when_s == 0 && !node->pending;
 }
 
-static int fenced_check(const struct adm_fenced_node *node, int count)
+/* T46. Only vxclustd's state, which may be NULL, gives the name of a node id. */
+static void fenced_add_stored(struct adm_fenced_node *node, const Vx__AdmState *state)
 {
-	Vx__Ipc *answer;
+	const char *name = node->name;
+	char id[16];
+
+	for (size_t i = 0; state != NULL && i < state->n_node; i++) {
+		snprintf(id, sizeof(id), "%" PRIu32, state->node[i]->nodeid);
+		if (strcmp(node->name, id) == 0) {
+			name = state->node[i]->name;
+		}
+	}
+
+	uint64_t stored_s = fence_store_get(name);
+
+	if (stored_s > node->when_s) {
+		node->when_s = stored_s;
+		node->is_stored = true;
+	}
+}
+
+static int fenced_check(struct adm_fenced_node *node, int count)
+{
+	Vx__Ipc *answer = NULL;
+	const Vx__AdmState *state = adm_ask_state(false, &answer) == 0 ? answer->adm_state : NULL;
 	int rc = 0;
 
-	if (adm_ask_state(false, &answer) != 0) {
-		return 0;
-	}
 	for (int i = 0; i < count && rc == 0; i++) {
-		if (fenced_is_foreign(&node[i], answer->adm_state)) {
+		fenced_add_stored(&node[i], state);
+		if (state != NULL && fenced_is_foreign(&node[i], state)) {
 			rc = adm_error(ADM_NODE_UNKNOWN, node[i].name);
 		}
 	}
-	vx__ipc__free_unpacked(answer, NULL);
+	if (state != NULL) {
+		vx__ipc__free_unpacked(answer, NULL);
+	}
 	return rc;
 }
 

@@ -14,6 +14,7 @@
 struct adm_fenced_node {
 	const char *name;
 	uint64_t when_s; /* 0: never, as far as Pacemaker remembers */
+	bool is_stored;	 /* Pacemaker has forgotten that fencing (T46). */
 	bool pending;
 };
 

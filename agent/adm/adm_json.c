@@ -218,6 +218,9 @@ int adm_json_fenced(FILE *out, const struct adm_fenced_node *node, size_t count)
 		if (node[i].when_s > 0) {
 			json_add_number(item, "when_s", node[i].when_s);
 		}
+		if (node[i].is_stored) {
+			json_add_bool(item, "stored", true);
+		}
 		json_add_bool(item, "pending", node[i].pending);
 	}
 	return adm_json_print(out, root);

@@ -14,6 +14,7 @@
 #include "agent/adm/adm_query.h"
 #include "agent/adm/adm_show.h"
 #include "agent/adm/adm_talk.h"
+#include "agent/pacemaker/cib_groups.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/loop.h"
@@ -216,7 +217,7 @@ int adm_startnode(const struct adm_options *options, int count, char **word)
 {
 	unsigned int join_s =
 		options->join_timeout_s > 0 ? options->join_timeout_s : VX_JOIN_MS / 1000;
-	struct adm_wait wait = { .end_ms = clock_ms() + join_s * 1000u + VX_ADM_ANSWER_MS };
+	struct adm_wait wait = { 0 };
 	Vx__AdmStart start = VX__ADM_START__INIT;
 	Vx__Ipc request = VX__IPC__INIT;
 	Vx__Ipc *answer;
@@ -227,6 +228,8 @@ int adm_startnode(const struct adm_options *options, int count, char **word)
 	if (options->dry_run) {
 		return adm_dry_state(VX__NODE_STATE__NODE_MEMBER);
 	}
+	(void)cib_groups_refresh(); /* T45: this node may become the master. */
+	wait.end_ms = clock_ms() + join_s * 1000u + VX_ADM_ANSWER_MS;
 	wait.yield_ms = options->yields ? clock_ms() + VX_START_YIELD_MS : 0;
 	start.join_timeout_ms = join_s * 1000u;
 	request.body_case = VX__IPC__BODY_ADM_START;

@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/inotify.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -34,7 +35,7 @@ static int cib_take_file(int fd, char **out_xml, size_t *out_length)
 	return 0;
 }
 
-int cib_load(char **out_xml, size_t *out_length)
+static int cib_query(bool must_run, char **out_xml, size_t *out_length)
 {
 	static const char *const argv[] = { "cibadmin", "--query", "--scope", "configuration",
 					    NULL };
@@ -47,11 +48,38 @@ int cib_load(char **out_xml, size_t *out_length)
 		free(query.err);
 		return 0;
 	}
+
+	bool is_absent = !query.timed_out;
+
 	capture_free(&query, 1);
+	if (must_run && is_absent) {
+		return -ENOTCONN;
+	}
 
 	int fd = open(CIB_SAVED_FILE, O_RDONLY | O_CLOEXEC);
 
 	return fd < 0 ? -errno : cib_take_file(fd, out_xml, out_length);
+}
+
+int cib_load(char **out_xml, size_t *out_length)
+{
+	return cib_query(false, out_xml, out_length);
+}
+
+int cib_load_live(char **out_xml, size_t *out_length)
+{
+	return cib_query(true, out_xml, out_length);
+}
+
+int cib_saved_watch(void)
+{
+	int fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
+
+	if (fd >= 0 && inotify_add_watch(fd, CRM_CONFIG_DIR, IN_MOVED_TO) < 0) {
+		close(fd);
+		return -1;
+	}
+	return fd;
 }
 
 uint64_t cib_saved_stamp(void)

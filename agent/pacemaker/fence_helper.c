@@ -16,11 +16,13 @@
 #include "agent/pacemaker/fence_text.h"
 #include "agent/pacemaker/fencer.h"
 #include "base/process/capture.h"
+#include "base/process/spawn.h"
 #include "base/errors.h"
 #include "base/loop.h"
 #include "base/timeouts.h"
 
 #define HELPER_AGAIN_MS 1000 /* between two attempts to connect */
+#define HELPER_REAP_MS 100   /* between two checks whether a refresh has ended */
 
 struct helper {
 	struct fencer *fencer; /* NULL: out of memory */
@@ -31,7 +33,26 @@ struct helper {
 	bool failed; /* vxclustd cannot be told */
 	bool reservations;  /* a fencing can leave the node running, as last read */
 	uint64_t cib_stamp; /* ... from this saved configuration */
+	bool needs_refresh; /* The configuration or the fencing history has changed. */
+	pid_t refresh_pid;  /* 0: no refresh runs */
 };
+
+/* T45, T46. A process of its own does it, so that a slow system disk delays no answer to vxclustd. */
+static void helper_refresh(struct helper *helper)
+{
+	static const char *const argv[] = { "vxclustadm", "refresh", NULL };
+	const struct spawn spawn = { .fd = { SPAWN_NULL, SPAWN_NULL, SPAWN_NULL },
+				     .argv = argv,
+				     .path = "/proc/self/exe" };
+
+	if (helper->refresh_pid != 0 && spawn_wait(helper->refresh_pid, 0, NULL)) {
+		helper->refresh_pid = 0;
+	}
+	if (helper->needs_refresh && helper->refresh_pid == 0 && helper->error == 0 &&
+	    spawn_start(&spawn, &helper->refresh_pid) == 0) {
+		helper->needs_refresh = false;
+	}
+}
 
 static void helper_say(struct helper *helper, const struct fence_word *word)
 {
@@ -49,6 +70,7 @@ static void helper_read_methods(struct helper *helper)
 	struct fence_methods methods;
 
 	helper->cib_stamp = cib_saved_stamp();
+	helper->needs_refresh = true;
 	if (fence_methods_load(&methods) == 0) {
 		helper->reservations = methods.count > 0;
 		helper_say(helper, &(const struct fence_word){ .what = FENCE_RESERVATIONS,
@@ -90,6 +112,7 @@ static void helper_connect(struct helper *helper)
 		helper->error = fencer_connect(helper->fencer, helper_on_fenced, helper);
 		helper->connect_ms = clock_ms() + HELPER_AGAIN_MS;
 		if (helper->error == 0) {
+			helper->needs_refresh = true;
 			helper_say(helper, &(const struct fence_word){ .what = FENCE_CONNECTED });
 		}
 	}
@@ -184,7 +207,7 @@ static void helper_asked(struct helper *helper)
 
 static int helper_wait_ms(const struct helper *helper)
 {
-	uint64_t now = clock_ms(), at = now + VX_CIB_WATCH_MS;
+	uint64_t now = clock_ms(), at = now + (helper->refresh_pid != 0 ? HELPER_REAP_MS : VX_CIB_WATCH_MS);
 
 	if (helper->fencer != NULL && helper->error != 0) {
 		at = helper->connect_ms;
@@ -199,21 +222,28 @@ int fence_helper_serve(void)
 {
 	struct helper helper = { .error = -ENOTCONN };
 	int rc = fencer_open(&helper.fencer);
+	int watch_fd = cib_saved_watch();
+	char events[4096];
 
 	if (rc != 0) {
 		helper.error = rc;
 	}
 	while (!helper.failed) {
 		helper_connect(&helper);
+		helper_refresh(&helper);
 
 		struct pollfd fd[] = {
 			{ .fd = STDIN_FILENO, .events = POLLIN },
 			{ .fd = helper.error == 0 ? fencer_fd(helper.fencer) : -1,
 			  .events = POLLIN },
+			{ .fd = watch_fd, .events = POLLIN },
 		};
 
 		if (poll(fd, VX_COUNT_OF(fd), helper_wait_ms(&helper)) < 0 && errno != EINTR) {
 			break;
+		}
+		while (fd[2].revents != 0 && read(watch_fd, events, sizeof(events)) > 0) {
+			/* The event only ends the wait. The stamp shows whether there is a change. */
 		}
 		if (fd[1].revents != 0) {
 			helper_hear(&helper);

@@ -332,6 +332,16 @@ void admin_play_stay_out(const struct step *step)
 	hosts_keep_out(step_hosts(step), true);
 }
 
+void admin_play_erase_runtime_state(const struct step *step)
+{
+	char path[PATH_MAX + sizeof(PATH_GROUP_NOTES) + 1];
+
+	snprintf(path, sizeof(path), "%s/" PATH_GROUP_NOTES, step_host(step)->run_dir);
+	if (unlink(path) != 0) {
+		world_fail("SETUP cannot remove %s", path);
+	}
+}
+
 void admin_play_erase_state(const struct step *step)
 {
 	for (const struct host *host = world.host; host < world.host + world.host_count; host++) {

@@ -13,6 +13,7 @@
 #include "tests/lifesim/ipc.h"
 #include "tests/lifesim/local.h"
 #include "tests/lifesim/network.h"
+#include "tests/lifesim/resources.h"
 #include "tests/lifesim/san.h"
 
 #define JOIN_TIMEOUT_MS 60000
@@ -113,6 +114,7 @@ static int host_supervise(void *ctx)
 				thread_sleep(300 * MS);
 			}
 		}
+		resources_refresh();
 		if (!host_is_member(host) && !host->stays_out) {
 			host_join(host);
 		}

@@ -14,7 +14,9 @@
  *
  * Only what came after VX_PROTOCOL_MIN has a row. docs/upgrading.md lists the same features.
  */
-#define FEATURES(X) X(NEW_SPACE, 28, "the zeroing of new space")
+#define FEATURES(X) \
+	X(NEW_SPACE, 28, "the zeroing of new space") \
+	X(MANAGED_IMPORT, 28, NULL)
 
 enum feature {
 	FEATURE_NONE, /* Every protocol has it. */

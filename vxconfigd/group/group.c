@@ -9,6 +9,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/managed_groups.h"
 #include "base/proto.h"
 #include "vxconfigd/group/backups.h"
 #include "vxconfigd/group/context.h"
@@ -205,6 +206,11 @@ void group_disable(struct group *group, const char *reason)
 bool group_is_shared(const struct group *group)
 {
 	return !group->configd->is_private;
+}
+
+bool group_is_managed(const Vx__Dg *dg)
+{
+	return dg->shared && managed_groups_have(dg->name, dg->dgid);
 }
 
 Vx__Activation group_activation(const struct group *group)

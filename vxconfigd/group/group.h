@@ -139,6 +139,8 @@ void group_disable(struct group *group, const char *reason);
 uint64_t group_hash(const struct group *group);
 bool group_is_shared(const struct group *group);
 Vx__Activation group_activation(const struct group *group); /* of this node */
+/* Returns true for a shared group that Pacemaker has a resource for (T45). */
+bool group_is_managed(const Vx__Dg *dg);
 
 /* Remembers on this node's disk what config is (T5, T12). done is never called from here. A file that cannot be
  * written is logged, and is no error. */

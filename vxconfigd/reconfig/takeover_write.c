@@ -122,15 +122,38 @@ static void takeover_on_stored(void *ctx, int error, const char *reason)
 	takeover_labels(item);
 }
 
+/* T45: a node has the group off, unless it was a member before and only its vxconfigd has lost its runtime state. */
+static Vx__Activation takeover_managed_mode(const struct takeover_group *item, uint32_t nodeid)
+{
+	const struct cview *cluster = &item->run->configd->cluster;
+
+	if (!item->runs || cview_is_joiner(cluster->view, nodeid) || LIFE_MUTANT(T45_KEEP)) {
+		return VX__ACTIVATION__ACT_OFF;
+	}
+	for (size_t i = 0; i < cluster->peer_count; i++) {
+		const Vx__GroupState *state = exchange_find(cluster->peer[i].state, item->dgid);
+
+		for (size_t k = 0; state != NULL && state->loaded && k < state->n_node; k++) {
+			if (state->node[k]->nodeid == nodeid) {
+				return state->node[k]->mode;
+			}
+		}
+	}
+	return VX__ACTIVATION__ACT_OFF;
+}
+
 /* Who begins to use it has the group's own mode, unless that conflicts with what others have. */
 static void takeover_new_modes(struct takeover_group *item)
 {
 	const struct cview *cluster = &item->run->configd->cluster;
+	const bool is_managed = group_is_managed(item->config->dg) && !LIFE_MUTANT(T45_JOIN);
 
 	for (size_t i = 0; i < cluster->peer_count; i++) {
-		if (takeover_is_new_to(item, cluster->peer[i].nodeid)) {
-			activation_admit(&item->activation, cluster->peer[i].nodeid,
-					 item->config->dg->activation);
+		const uint32_t nodeid = cluster->peer[i].nodeid;
+
+		if (takeover_is_new_to(item, nodeid)) {
+			activation_admit(&item->activation, nodeid,
+					 is_managed ? takeover_managed_mode(item, nodeid) : item->config->dg->activation);
 		}
 	}
 }

@@ -56,7 +56,8 @@ static struct owner_intent intent_of(const Vx__Request *request)
 	struct owner_intent intent = { .action = flags.auto_import ? OWNER_RESUMES : OWNER_IMPORTS,
 				       .clears_lock = flags.clear,
 				       .is_forced = flags.force || flags.use_clones,
-				       .fenced_s = fenced_at_s(request) };
+				       .fenced_s = fenced_at_s(request),
+				       .fencing_is_stored = flags.stored_fencing };
 
 	if (intent.fenced_s != 0) {
 		snprintf(intent.fenced_host, sizeof(intent.fenced_host), "%.*s",

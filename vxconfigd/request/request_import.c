@@ -11,6 +11,7 @@
 #include "base/model/own_name.h"
 #include "base/mutant.h"
 #include "base/proto.h"
+#include "vxconfigd/api/feature.h"
 #include "base/text.h"
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/metadata/placement/copies_place.h"
@@ -220,6 +221,8 @@ static int import_propose(struct import *import, Vx__Config *config, bool is_new
 	group_config_own(configd, config);
 	propose->temporary = config->dg->temporary = request_flags(req->request).temporary;
 	propose->locked_s = config->dg->locked_s;
+	propose->is_managed = group_is_managed(config->dg) && !LIFE_MUTANT(T45_IMPORT) &&
+			      protocol_has(configd->cluster.view->protocol, FEATURE_MANAGED_IMPORT);
 	config->epoch = cview_epoch(&configd->cluster);
 	config->seq++;
 	if (!is_newest) {

@@ -527,7 +527,7 @@ static void txn_check_import_config(struct txn_check *check, struct group *group
 		check->error = -VX_E_INVAL;
 	}
 	txn_check_disks(check, (const char *const *)propose->need_disk, propose->n_need_disk);
-	if (check->error == 0 && after->dg->activation != VX__ACTIVATION__ACT_OFF) {
+	if (check->error == 0 && after->dg->activation != VX__ACTIVATION__ACT_OFF && !propose->is_managed) {
 		txn_check_devices(check, group, NULL, after);
 	}
 }

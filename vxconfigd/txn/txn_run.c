@@ -182,14 +182,15 @@ static void txn_apply_activation(struct group *group)
 	}
 }
 
-/* A group that was just made or imported is active on every node in its own mode. */
+/* A group that was just made or imported is active on every node in its own mode, unless it has a resource (T45). */
 static void txn_apply_import_modes(struct group *group)
 {
 	const struct cview *cluster = &group->configd->cluster;
 
 	for (size_t i = 0; i < cluster->peer_count; i++) {
 		activation_admit(&group->activation, cluster->peer[i].nodeid,
-				 group->config->dg->activation);
+				 group->pending.propose->is_managed ? VX__ACTIVATION__ACT_OFF :
+								      group->config->dg->activation);
 	}
 }
 

@@ -112,6 +112,9 @@ static bool fencing_is_too_old(const struct owner_facts *facts)
 {
 	uint64_t skew_s = facts->leases == LEASES_NONE ? 0 : VX_FENCED_SKEW_S;
 
+	if (facts->intent.fencing_is_stored && !LIFE_MUTANT(T46_LATER)) {
+		skew_s = 0; /* T46: it may be of any age. */
+	}
 	return facts->dg != NULL && facts->dg->locked_s > skew_s &&
 	       facts->dg->locked_s - skew_s > facts->intent.fenced_s;
 }

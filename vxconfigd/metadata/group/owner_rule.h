@@ -18,6 +18,7 @@ struct owner_intent {
 	bool is_forced;	  /* -f: the nodes of a cluster that has not closed the group are off */
 	char fenced_host[VX_NODENAME_MAX + 1];
 	uint64_t fenced_s;
+	bool fencing_is_stored; /* Pacemaker no longer knows of it (T46). */
 };
 
 /* Whether other hosts hold leases on the group's disks. */
