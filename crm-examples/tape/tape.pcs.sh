@@ -12,4 +12,5 @@ set -eu
 # The stickiness keeps a node that returns from taking the drive away from a running backup.
 pcs ${CIB:+-f "$CIB"} resource create tape ocf:vxha:vxtape device="$TAPE" \
 	op start timeout=120s stop timeout=120s monitor interval=60s timeout=120s \
-	meta resource-stickiness=1000 failure-timeout=300s --group backup
+	meta resource-stickiness=1000 failure-timeout=300s
+pcs ${CIB:+-f "$CIB"} resource group add backup tape

@@ -60,6 +60,7 @@ example two-nodes-qdevice fenced-2 "only a node with quorum fences, and none sto
 example two-nodes-sbd bare-2 "a lost node is fenced, and joins again" sbd_fences
 example alerts three-nodes "the agent has its recipient" alerts_are_set
 example private-group fenced-3 "the group fails over" fails_over vxdg-local
+example private-service fenced-3 "the service fails over" fails_over local-ip
 check "the nodes get promotion scores" with_promotion_scores
 example activation-modes scored "another node is promoted after the fencing" writer_fails_over
 check "a script that fails halfway changes nothing" fails_as_a_whole

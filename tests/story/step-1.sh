@@ -11,7 +11,8 @@ story_1() {
 		typed $n "$CONFIGURE"
 	done
 	say "The resource ocf:vxha:vxclust, as a clone, starts vxiod, vxconfigd and vxclustd on every node:"
-	typed a "pcs resource create vxclust ocf:vxha:vxclust op monitor interval=10s timeout=30s start timeout=200s stop timeout=200s clone interleave=true"
+	typed a "pcs resource create vxclust ocf:vxha:vxclust op monitor interval=10s timeout=30s start timeout=200s stop timeout=200s"
+	typed a "pcs resource clone vxclust meta interleave=true"
 	await 120 "every node is a cluster member" all_members
 	for n in $NODES; do
 		typed $n "vxdctl -c mode"
