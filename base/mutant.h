@@ -385,6 +385,7 @@
 	X(V157_FILL, "a plex that joins a stopped volume is filled before it is read") \
 	X(V157_SOURCE, "only a volume without a data plex takes a plex as its content") \
 	X(D44_GUARD, "vxconfigd writes no copy on a disk whose lease it has lost") \
+	X(R55_STOP, "the I/O of a member without quorum fails when Pacemaker waits for a stop") \
 	X(T45_JOIN, "a group that has a resource is off on a node that joins") \
 	X(T45_IMPORT, "such a group is off on all nodes after an import") \
 	X(T45_KEEP, "a member keeps its mode of such a group when its vxconfigd has lost its runtime state") \

@@ -160,6 +160,15 @@ static bool cib_is_false(const char *value)
 	return false;
 }
 
+bool cib_stops_without_quorum(const char *xml)
+{
+	char policy[CIB_VALUE_SIZE];
+
+	return strstr(xml, "<lrm_rsc_op ") != NULL &&
+	       (!cib_property(xml, "no-quorum-policy", policy) || strcasecmp(policy, "stop") == 0 ||
+		strcasecmp(policy, "demote") == 0);
+}
+
 void cib_parse(const char *xml, struct cib *out_cib)
 {
 	char value[CIB_VALUE_SIZE];

@@ -17,6 +17,11 @@
 	"/cib/configuration/nodes/node[not(@type='remote')] | /cib/configuration/crm_config" \
 	"//nvpair[contains(@name,'stonith-') or contains(@name,'fencing-')]"
 
+/* The same for cib_stops_without_quorum(), with the node's name twice. The node itself keeps the result from being empty. */
+#define CIB_STOPS_XPATH \
+	"/cib/configuration/crm_config//nvpair[@name='no-quorum-policy'] | /cib/configuration/nodes/node[@uname='%s']" \
+	" | /cib/status/node_state[@uname='%s']//lrm_rsc_op[@operation='stop' and @op-status='-1']"
+
 struct cib_node {
 	uint32_t nodeid;
 	char name[VX_NODENAME_MAX + 1];
@@ -39,6 +44,9 @@ struct cib {
  * and otherwise the first set that has the property.
  */
 void cib_parse(const char *xml, struct cib *out_cib);
+
+/* R55: returns true if a stop is under way, and the policy is to stop resources without quorum. */
+bool cib_stops_without_quorum(const char *xml);
 
 /* A duration in one of Pacemaker's forms, rounded up to whole seconds. 0: not a duration. */
 uint32_t cib_duration_s(const char *text);

@@ -28,6 +28,7 @@ struct pacemaker_request {
 	void *ctx;
 	uint32_t timeout_ms;
 	bool reads_cib;	    /* the output goes to cib_parse() */
+	bool reads_stops;   /* the output goes to cib_stops_without_quorum() */
 	bool fences, split; /* the options follow the fencing policy when the tool starts */
 };
 
@@ -164,8 +165,11 @@ static enum pacemaker_answer pacemaker_read_fencing(const char *xml)
 }
 
 /* crm_mon fails at once where it finds no Pacemaker. */
-static enum pacemaker_answer pacemaker_answer(const struct child_end *end)
+static enum pacemaker_answer pacemaker_answer(const struct pacemaker_request *request, const struct child_end *end)
 {
+	if (end->status == 0 && request->reads_stops) {
+		return cib_stops_without_quorum(end->output) ? PACEMAKER_YES : PACEMAKER_NO;
+	}
 	if (end->status == 0) {
 		return pacemaker_read_fencing(end->output);
 	}
@@ -200,7 +204,7 @@ static void pacemaker_on_end(void *ctx, const struct child_end *end)
 		pacemaker_cib_schedule(lane->pacemaker);
 	}
 	if (request->fn != NULL) {
-		request->fn(request->ctx, pacemaker_answer(end));
+		request->fn(request->ctx, pacemaker_answer(request, end));
 	}
 	pacemaker_request_free(request);
 	pacemaker_start(lane);
@@ -443,6 +447,29 @@ int pacemaker_fencing_enabled(struct pacemaker *pacemaker,
 	if (request != NULL) {
 		request->fn = fn;
 		request->ctx = ctx;
+	}
+	return pacemaker_add(&pacemaker->node, request);
+}
+
+int pacemaker_stops_without_quorum(struct pacemaker *pacemaker, const char *node,
+				   void (*fn)(void *ctx, enum pacemaker_answer answer), void *ctx)
+{
+	char xpath[sizeof(CIB_STOPS_XPATH) + 2 * VX_NODENAME_MAX];
+	struct pacemaker_request *request;
+
+	if (!pacemaker_name_is_good(node)) {
+		return -VX_E_SYNTAX;
+	}
+	if (!pacemaker_has_resource()) {
+		return -ENOENT;
+	}
+	snprintf(xpath, sizeof(xpath), CIB_STOPS_XPATH, node, node);
+	request = pacemaker_request_new("cibadmin", "--query", "--no-children", "--xpath", xpath, NULL);
+	if (request != NULL) {
+		request->fn = fn;
+		request->ctx = ctx;
+		request->reads_stops = true;
+		request->timeout_ms = VX_CIB_QUERY_MS;
 	}
 	return pacemaker_add(&pacemaker->node, request);
 }

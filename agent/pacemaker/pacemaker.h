@@ -61,5 +61,11 @@ bool pacemaker_has_resource(void);
 /* Is fencing enabled in the cluster? fn is called once, from the loop. */
 int pacemaker_fencing_enabled(struct pacemaker *pacemaker,
 			      void (*fn)(void *ctx, enum pacemaker_answer answer), void *ctx);
+/*
+ * R55: asks whether Pacemaker is stopping a resource on the node, under a no-quorum-policy that stops them. fn is
+ * called once, from the loop. -ENOENT: Pacemaker has not started vxha.
+ */
+int pacemaker_stops_without_quorum(struct pacemaker *pacemaker, const char *node,
+				   void (*fn)(void *ctx, enum pacemaker_answer answer), void *ctx);
 
 #endif

@@ -666,6 +666,7 @@ void node_destroy(struct node *node)
 	loop_timer_cancel(&node->kept_timer);
 	loop_timer_cancel(&node->attributes.timer);
 	loop_timer_cancel(&node->fenced.deadline);
+	loop_timer_cancel(&node->no_quorum.timer);
 	proto_free(round_take(&node->kept));
 	node_corosync_close(node); /* what a client leaves behind is said to nobody any more */
 	ipc_server_destroy(node->server);

@@ -121,6 +121,13 @@ struct node_fenced {
 	struct loop_timer deadline;
 };
 
+/* What a member without quorum knows of Pacemaker's stops (R55). */
+struct node_no_quorum {
+	bool is_asking;
+	uint64_t stop_seen_ms; /* Each answer since then has shown a stop; 0: the last one has not. */
+	struct loop_timer timer;
+};
+
 /* Fencings of other nodes that proved nothing (R26), since the last view that ran. */
 struct node_uncovered {
 	uint32_t nodeid[VX_NODES_MAX];
@@ -190,6 +197,7 @@ struct node {
 	struct node_fencer_sync fencer_sync;
 	struct node_lease lease;
 	struct node_fenced fenced;
+	struct node_no_quorum no_quorum;
 	struct node_uncovered uncovered;
 	struct pacemaker *pacemaker;
 	struct node_attributes attributes;
@@ -288,6 +296,9 @@ void node_lease_end(struct node *node);
 void node_fenced_suspect(struct node *node);
 /* The fencer says that this node was fenced. */
 void node_fenced_confirm(struct node *node);
+
+/* node_no_quorum.c (R55). The core has learnt of a change of quorum. */
+void node_no_quorum_update(struct node *node);
 
 /* node_exports.c. The first two come before the core's event, and return its stops_again. */
 bool node_exports_on_confchg(struct node *node, const struct view_event *event);

@@ -114,6 +114,7 @@ static void node_on_quorum(void *ctx, struct view_ring ring, bool quorate)
 
 	timeline_quorum(&node->timeline, quorate, clock_us());
 	node_event(node, &event);
+	node_no_quorum_update(node);
 }
 
 static void node_on_timing(void *ctx)

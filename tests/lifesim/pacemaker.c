@@ -2,6 +2,7 @@
 /* The interfaces of agent/pacemaker/, with a fencer that succeeds unless a script breaks it. */
 #include "agent/pacemaker/pacemaker.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -23,8 +24,11 @@ struct pacemaker {
 	struct cib cib;
 	void (*answer)(void *ctx, enum pacemaker_answer answer);
 	void *ctx;
+	void (*stops_answer)(void *ctx, enum pacemaker_answer answer);
+	void *stops_ctx;
 };
 
+static uint64_t stopping; /* a bit for each host */
 static struct fence *fencers[HOSTS_MAX];
 static bool pending[HOSTS_MAX], was_cut_off[HOSTS_MAX], is_broken;
 
@@ -163,7 +167,7 @@ int pacemaker_create(struct loop *loop, struct pacemaker **out_pacemaker)
 void pacemaker_destroy(struct pacemaker *pacemaker)
 {
 	if (pacemaker != NULL) {
-		pacemaker->answer = NULL;
+		pacemaker->answer = pacemaker->stops_answer = NULL;
 	}
 }
 
@@ -202,6 +206,33 @@ int pacemaker_fencing_enabled(struct pacemaker *pacemaker,
 	pacemaker->ctx = ctx;
 	world_later(world_delay(MS, 20 * MS), world.running, pacemaker_answer, pacemaker);
 	return 0;
+}
+
+static void pacemaker_answer_stops(void *ctx)
+{
+	const struct pacemaker *pacemaker = ctx;
+
+	if (pacemaker->stops_answer != NULL) {
+		pacemaker->stops_answer(pacemaker->stops_ctx, PACEMAKER_YES);
+	}
+}
+
+int pacemaker_stops_without_quorum(struct pacemaker *pacemaker, const char *node,
+				   void (*fn)(void *ctx, enum pacemaker_answer answer), void *ctx)
+{
+	(void)node;
+	if ((stopping >> world.running->host->index & 1) == 0) {
+		return -ENOENT;
+	}
+	pacemaker->stops_answer = fn;
+	pacemaker->stops_ctx = ctx;
+	world_later(10 * MS, world.running, pacemaker_answer_stops, pacemaker);
+	return 0;
+}
+
+void pacemaker_play_stopping(const struct step *step)
+{
+	stopping = step_hosts(step);
 }
 
 const struct cib *pacemaker_cib(const struct pacemaker *pacemaker)

@@ -27,6 +27,19 @@ START_TEST(nodes_with_a_corosync_id)
 }
 END_TEST
 
+#define STOP "<lrm_rsc_op id=\"fs_last_0\" operation=\"stop\" op-status=\"-1\"/>"
+#define POLICY(value) "<nvpair id=\"x\" name=\"no-quorum-policy\" value=\"" value "\"/>"
+
+START_TEST(a_stop_counts_if_the_policy_stops) /* R55 */
+{
+	ck_assert(cib_stops_without_quorum(STOP));
+	ck_assert(cib_stops_without_quorum(POLICY("stop") STOP));
+	ck_assert(cib_stops_without_quorum(POLICY("Demote") STOP));
+	ck_assert(!cib_stops_without_quorum(POLICY("freeze") STOP));
+	ck_assert(!cib_stops_without_quorum(POLICY("stop")));
+}
+END_TEST
+
 START_TEST(defaults_are_those_of_pacemaker)
 {
 	cib_parse("", &cib);
