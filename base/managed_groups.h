@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * T45: the file that lists the disk groups which Pacemaker has a resource for. vxclustadm writes it,
- * and vxconfigd reads it. The run directory is in memory, so no call waits for a disk.
+ * T45: the file that lists the disk groups which Pacemaker has a resource for. vxclustadm writes
+ * it, and vxconfigd reads it. The run directory is in memory, so no call waits for a disk.
  */
 #ifndef VX_BASE_MANAGED_GROUPS_H
 #define VX_BASE_MANAGED_GROUPS_H

@@ -20,9 +20,8 @@
 /* The suffix keeps a node from having the name of another node's temporary file. */
 static bool store_path(const char *node, char out[PATH_MAX])
 {
-	return strchr(node, '/') == NULL &&
-	       snprintf(out, PATH_MAX, "%s/" PATH_FENCINGS "/%s.time", path_state_dir(), node) <
-		       PATH_MAX;
+	return strchr(node, '/') == NULL && snprintf(out, PATH_MAX, "%s/" PATH_FENCINGS "/%s.time",
+						     path_state_dir(), node) < PATH_MAX;
 }
 
 uint64_t fence_store_get(const char *node)

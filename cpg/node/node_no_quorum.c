@@ -45,9 +45,9 @@ static void no_quorum_on_timer(void *ctx)
 		return;
 	}
 	if (!watch->is_asking) {
-		watch->is_asking = pacemaker_stops_without_quorum(node->pacemaker,
-								  node_self_name(node),
-								  no_quorum_on_answer, node) == 0;
+		watch->is_asking =
+			pacemaker_stops_without_quorum(node->pacemaker, node_self_name(node),
+						       no_quorum_on_answer, node) == 0;
 	}
 	loop_timer_set(node->loop, &watch->timer, QUERY_MS, no_quorum_on_timer, node);
 }

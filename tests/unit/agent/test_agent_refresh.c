@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What vxclustadm stores of Pacemaker: the groups that have a resource (T45), and fencings (T46). */
+/* What vxclustadm stores of Pacemaker: the groups that have a resource (T45), and fencings (T46).
+ */
 #include <check.h>
 #include <errno.h>
 #include <stdio.h>
