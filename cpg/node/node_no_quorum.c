@@ -31,8 +31,7 @@ static void no_quorum_on_answer(void *ctx, enum pacemaker_answer answer)
 		watch->stop_seen_ms = clock_ms();
 	} else if (clock_ms() - watch->stop_seen_ms >= PATIENCE_MS && !LIFE_MUTANT(R55_STOP)) {
 		node->abort_meant = true;
-		node_abort(node, "quorum is lost, and Pacemaker stops the resources "
-				 "(no-quorum-policy=freeze would let their I/O wait)");
+		node_abort(node, "quorum is lost, and no-quorum-policy is not freeze");
 	}
 }
 

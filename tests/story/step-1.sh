@@ -11,8 +11,10 @@ story_1() {
 		typed $n "$CONFIGURE"
 	done
 	say "The resource ocf:vxha:vxclust, as a clone, starts vxiod, vxconfigd and vxclustd on every node:"
-	typed a "pcs resource create vxclust ocf:vxha:vxclust op monitor interval=10s timeout=30s start timeout=200s stop timeout=200s"
-	typed a "pcs resource clone vxclust meta interleave=true"
+	typed a "pcs cluster cib /tmp/new.xml"
+	typed a "pcs -f /tmp/new.xml resource create vxclust ocf:vxha:vxclust op monitor interval=10s timeout=30s start timeout=200s stop timeout=200s"
+	typed a "pcs -f /tmp/new.xml resource clone vxclust meta interleave=true"
+	typed a "pcs cluster cib-push /tmp/new.xml --config"
 	await 120 "every node is a cluster member" all_members
 	for n in $NODES; do
 		typed $n "vxdctl -c mode"
