@@ -19,6 +19,7 @@
 #include "agent/adm/adm_member.h"
 #include "agent/adm/adm_query.h"
 #include "agent/adm/adm_refresh.h"
+#include "agent/adm/adm_report.h"
 #include "agent/adm/adm_resource.h"
 #include "agent/adm/adm_settings.h"
 #include "agent/adm/adm_volumes.h"
@@ -68,7 +69,9 @@ static const struct adm_verb adm_verb_table[] = {
 	  "print what the resource agents decide by, as key=value lines", 0, 2 },
 	{ "judge", adm_judge, "monitor|start|started|stopped",
 	  "make a decision of the agent vxdg from such lines on standard input", 1, 1 },
-	{ "settings", adm_settings, "[--json] corosync|pacemaker|sbd",
+	{ "reportfailure", adm_reportfailure, "NODE",
+	  "make Pacemaker monitor vxclust at once on this node, whose name is NODE", 1, 1 },
+	{ "settings", adm_settings, "[--json] [--timeout SECONDS] corosync|pacemaker|management|sbd",
 	  "print the settings that vxdctl check evaluates, as JSON", 1, 1 },
 };
 
@@ -162,7 +165,7 @@ static void adm_help(void)
 	       "                             maystop: wait so long for a yes;\n"
 	       "                             daemons: time for each daemon to answer (3 to 10);\n"
 	       "                             with --stop: time to exit before a daemon is killed (30);\n"
-	       "                             resourcestate: time for all answers (15)\n"
+	       "                             resourcestate, settings: time for all answers (15, 20)\n"
 	       "      --force                stopnode: leave although other nodes need this one's exported disks\n"
 	       "      --cancel               stopnode: cancel a pending leave; Ctrl-C does the same\n"
 	       "      --stop                 daemons: stop them, for the resource agent\n"

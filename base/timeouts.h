@@ -88,6 +88,7 @@
 #define VX_FENCE_CALL_MS 5000	/* a look, above VX_FENCE_APART_MS; then the helper is replaced */
 #define VX_TOOL_MS 20000	/* one tool of Pacemaker (attrd_updater, crm_resource, crm_mon) */
 #define VX_FENCE_TOOL_MS 120000 /* stonith_admin may take this much longer than stonith-timeout and its delay */
+#define VX_MONITOR_NOW_MS 30000 /* the monitor of vxclust that a failed node asks for (R50) */
 #define VX_CIB_QUERY_MS 5000	/* node names and fencing policy; after that the last known ones count */
 #define VX_CIB_REFRESH_MS 20000 /* ... they are read again so often, */
 #define VX_CIB_UNFENCED_MS 3000 /* ... and so often while fencing is disabled */

@@ -6,11 +6,14 @@
 #include "agent/adm/adm_settings.h"
 
 #include <errno.h>
+#include <ftw.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
+#include <unistd.h>
 
 #include <crm_config.h>
 #include <json-c/json_object.h>
@@ -59,14 +62,14 @@ static bool settings_add_state(const struct capture *tool, struct json_object *f
 	return tool->status == 0;
 }
 
-static void settings_corosync(struct json_object *facts)
+static void settings_corosync(struct json_object *facts, unsigned int timeout_ms)
 {
 	struct capture tool[] = {
 		{ .argv = (const char *const[]){ "corosync-cmapctl", NULL } },
 		{ .argv = (const char *const[]){ "corosync-quorumtool", "-s", "-i", NULL } },
 	};
 
-	capture_run(tool, VX_COUNT_OF(tool), VX_SETTINGS_TOOL_MS);
+	capture_run(tool, VX_COUNT_OF(tool), timeout_ms);
 	if (settings_add_state(&tool[0], facts)) {
 		settings_corosync_cmap(tool[0].out, facts);
 		settings_corosync_quorum(tool[1].out, facts);
@@ -81,14 +84,14 @@ static void settings_corosync(struct json_object *facts)
 	capture_free(tool, VX_COUNT_OF(tool));
 }
 
-static void settings_pacemaker(struct json_object *facts)
+static void settings_pacemaker(struct json_object *facts, unsigned int timeout_ms)
 {
 	struct capture tool[] = {
 		{ .argv = (const char *const[]){ "cibadmin", "--query", NULL } },
 		{ .argv = (const char *const[]){ "cibadmin", "--version", NULL } },
 	};
 
-	capture_run(tool, VX_COUNT_OF(tool), VX_SETTINGS_TOOL_MS);
+	capture_run(tool, VX_COUNT_OF(tool), timeout_ms);
 
 	const char *version = tool[1].out + strcspn(tool[1].out, "0123456789");
 
@@ -101,6 +104,86 @@ static void settings_pacemaker(struct json_object *facts)
 			fact_set_text(facts, "file_error", "The file holds no CIB");
 		}
 		free(text);
+	}
+	capture_free(tool, VX_COUNT_OF(tool));
+}
+
+static int settings_remove(const char *path, const struct stat *file, int type, struct FTW *place)
+{
+	(void)file, (void)type, (void)place;
+	return remove(path);
+}
+
+/* Returns the transition graph of that CIB with all nodes online, or NULL. The caller frees it. */
+static char *settings_simulate(const char *cib, const struct json_object *facts,
+			       unsigned int timeout_ms)
+{
+	char path[64], directory[] = "/dev/shm/vxha-simulate-XXXXXX";
+	const char *argv[9 + (4 * VX_NODES_MAX)] = {
+		"crm_simulate", "--quiet", "--xml-file",   path,
+		"--quorum",	"true",	   "--save-graph", "/dev/stdout",
+	};
+	struct capture tool = { .argv = argv };
+	size_t count = 8;
+	int fd = memfd_create("cib", MFD_CLOEXEC);
+	char *graph = NULL;
+
+	snprintf(path, sizeof(path), "/proc/%d/fd/%d", (int)getpid(), fd);
+	FACT_FOR_EACH (node, facts, "nodes") {
+		if (!fact_flag(node, "online") && count + 2 < VX_COUNT_OF(argv)) {
+			argv[count++] = "--node-up";
+			argv[count++] = fact_text(node, "name");
+		}
+	}
+	/* crm_simulate makes a working copy, by default on disk beside the real CIB. */
+	if (fd >= 0 && dprintf(fd, "%s", cib) > 0 && mkdtemp(directory) != NULL) {
+		setenv("CIB_shadow_dir", directory, 1);
+		capture_run(&tool, 1, timeout_ms);
+		graph = tool.status == 0 ? strdup(tool.out) : NULL;
+		capture_free(&tool, 1);
+		nftw(directory, settings_remove, 1, FTW_DEPTH | FTW_PHYS);
+	}
+	if (fd >= 0) {
+		close(fd);
+	}
+	return graph;
+}
+
+/* R51: the scheduler is needed only if some node does not run vxclust. */
+static void settings_add_voters(const char *cib, struct json_object *facts, unsigned int timeout_ms)
+{
+	bool runs_everywhere = true;
+
+	FACT_FOR_EACH (node, facts, "nodes") {
+		runs_everywhere &= fact_flag(node, "runs_vxclust");
+	}
+
+	char *undisturbed = runs_everywhere ? NULL : settings_undisturbed_cib(cib, facts);
+	char *graph =
+		undisturbed != NULL ? settings_simulate(undisturbed, facts, timeout_ms) : NULL;
+
+	if (graph != NULL) {
+		settings_voters(graph, facts);
+	}
+	free(graph);
+	free(undisturbed);
+}
+
+static void settings_pacemaker_state(struct json_object *facts, unsigned int timeout_ms)
+{
+	struct capture tool[] = {
+		{ .argv = (const char *const[]){ "crm_mon", "--output-as=xml", "--inactive",
+						 "--exclude=all",
+						 "--include=options,nodes,resources", NULL } },
+		{ .argv = (const char *const[]){ "cibadmin", "--query", NULL } },
+		{ .argv = (const char *const[]){ "crm_node", "--name", NULL } },
+	};
+
+	capture_run(tool, VX_COUNT_OF(tool), timeout_ms / 2);
+	fact_set_text(facts, "node", "%.*s", (int)strcspn(tool[2].out, "\n"), tool[2].out);
+	if (settings_add_state(&tool[0], facts) &&
+	    settings_management(tool[0].out, tool[1].out, facts)) {
+		settings_add_voters(tool[1].out, facts, timeout_ms / 2);
 	}
 	capture_free(tool, VX_COUNT_OF(tool));
 }
@@ -137,7 +220,7 @@ static void settings_sbd_watchdog(struct json_object *facts)
 	}
 }
 
-static void settings_sbd_disks(struct json_object *facts)
+static void settings_sbd_disks(struct json_object *facts, unsigned int timeout_ms)
 {
 	size_t count = fact_count(facts, "disks");
 	struct capture tool[SBD_DISKS_MAX] = { 0 };
@@ -151,13 +234,12 @@ static void settings_sbd_disks(struct json_object *facts)
 
 		tool[i].argv = memcpy(argv[i], words, sizeof(words));
 	}
-	capture_run(tool, count, VX_SETTINGS_TOOL_MS);
+	capture_run(tool, count, timeout_ms);
 	for (size_t i = 0; i < count; i++) {
 		struct json_object *disk = fact_item(facts, "disks", i);
 
 		if (tool[i].timed_out) {
-			fact_set_text(disk, "error", "no answer within %d s",
-				      VX_SETTINGS_TOOL_MS / 1000);
+			fact_set_text(disk, "error", "no answer within %u s", timeout_ms / 1000);
 		} else if (tool[i].status != 0 || !settings_sbd_header(tool[i].out, disk)) {
 			fact_set_text(disk, "error", "%s",
 				      tool[i].err[0] != '\0' ? tool[i].err : "no sbd header");
@@ -166,7 +248,7 @@ static void settings_sbd_disks(struct json_object *facts)
 	capture_free(tool, count);
 }
 
-static void settings_sbd(struct json_object *facts)
+static void settings_sbd(struct json_object *facts, unsigned int timeout_ms)
 {
 	struct stat file;
 	char *text = settings_read(
@@ -176,7 +258,7 @@ static void settings_sbd(struct json_object *facts)
 	if (text != NULL) {
 		settings_sbd_file(text, facts);
 		settings_sbd_watchdog(facts);
-		settings_sbd_disks(facts);
+		settings_sbd_disks(facts, timeout_ms);
 	}
 	free(text);
 }
@@ -185,25 +267,26 @@ int adm_settings(const struct adm_options *options, int count, char **word)
 {
 	static const struct {
 		const char *name;
-		void (*gather)(struct json_object *facts);
+		void (*gather)(struct json_object *facts, unsigned int timeout_ms);
 	} table[] = {
 		{ "corosync", settings_corosync },
 		{ "pacemaker", settings_pacemaker },
+		{ "management", settings_pacemaker_state },
 		{ "sbd", settings_sbd },
 	};
 
-	(void)options;
 	(void)count;
 	for (size_t i = 0; i < VX_COUNT_OF(table); i++) {
 		if (strcmp(word[0], table[i].name) == 0) {
 			struct json_object *facts = facts_new();
 
-			table[i].gather(facts);
+			table[i].gather(facts, options->timeout_s > 0 ? options->timeout_s * 1000
+								      : VX_SETTINGS_TOOL_MS);
 			puts(json_object_to_json_string_ext(
 				facts, JSON_C_TO_STRING_PRETTY | JSON_C_TO_STRING_NOSLASHESCAPE));
 			json_object_put(facts);
 			return 0;
 		}
 	}
-	return adm_error(ADM_USAGE, "settings: name corosync, pacemaker or sbd");
+	return adm_error(ADM_USAGE, "settings: name corosync, pacemaker, management or sbd");
 }

@@ -8,6 +8,8 @@
 
 #include <stdbool.h>
 
+#include <libxml/tree.h>
+
 struct json_object;
 
 /* The output of corosync-cmapctl. */
@@ -20,8 +22,31 @@ void settings_corosync_quorum(const char *text, struct json_object *facts);
 /* A whole CIB. Returns false if the text is none. Rules in the CIB are not evaluated. */
 bool settings_pacemaker_cib(const char *xml, struct json_object *facts);
 
-/* Returns true for the words that Pacemaker and sbd take as true. */
-bool settings_is_true(const char *word);
+/*
+ * These two are parts of it. The first adds to a resource's item its "parameters", with booleans as
+ * flags, "faults[]" for those that the agent refuses, and "unknown[]" for those that it ignores.
+ */
+void settings_parameters(const xmlNode *cib, const xmlNode *primitive, struct json_object *item);
+/*
+ * R52: adds devices[resource, group, volume] for the volumes that other agents' parameters name,
+ * and missing[dependent, provider, lacks, group, pcs[], crmsh[]]. A "group" means that the
+ * constraint is needed only if that disk group is shared.
+ */
+void settings_dependencies(const xmlNode *cib, struct json_object *facts);
+
+/*
+ * From the XML of crm_mon and the CIB: quorate, maintenance, nodes[name, online, votes,
+ * maintenance, runs_vxclust], and unmanaged[id, option, holder]. An empty holder stands for the
+ * resource defaults. Returns false if one of the texts is no XML.
+ */
+bool settings_management(const char *status, const char *cib, struct json_object *facts);
+/*
+ * R51: returns the CIB without all that keeps vxclust off a node only for a time, or NULL. The
+ * caller frees it.
+ */
+char *settings_undisturbed_cib(const char *cib, const struct json_object *facts);
+/* Adds nodes[].votes_only, from the transition graph that the scheduler has made of that CIB. */
+void settings_voters(const char *graph, struct json_object *facts);
 
 /* The text of /etc/default/sbd. */
 void settings_sbd_file(const char *text, struct json_object *facts);

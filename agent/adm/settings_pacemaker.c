@@ -24,18 +24,6 @@ struct resource {
 	const xmlNode *cib, *own, *template;
 };
 
-bool settings_is_true(const char *word)
-{
-	static const char *const truth[] = { "true", "on", "yes", "y", "1" };
-
-	for (size_t i = 0; i < VX_COUNT_OF(truth); i++) {
-		if (strcasecmp(word, truth[i]) == 0) {
-			return true;
-		}
-	}
-	return false;
-}
-
 /* ---- cluster properties ---- */
 
 static const char *property(const xmlNode *cib, const char *name)
@@ -70,7 +58,7 @@ static void add_properties(const xmlNode *cib, struct json_object *facts)
 {
 	const char *value = fencing_property(cib, "enabled");
 
-	fact_set_flag(facts, "fencing_enabled", value[0] == '\0' || settings_is_true(value));
+	fact_set_flag(facts, "fencing_enabled", value[0] == '\0' || cib_is_true(value));
 	fact_set_number(facts, "fencing_timeout_s",
 			duration_or(fencing_property(cib, "timeout"), FENCING_TIMEOUT_DEFAULT_S));
 	value = fencing_property(cib, "watchdog-timeout");
@@ -248,7 +236,7 @@ static int64_t operation_timeout_s(const struct resource *resource, const char *
 static void add_own_resource(const struct resource *resource, struct json_object *item)
 {
 	fact_set_flag(item, "cloned", resource_is_in(resource, "clone"));
-	fact_set_flag(item, "interleave", settings_is_true(meta_attribute(resource, "interleave")));
+	fact_set_flag(item, "interleave", cib_is_true(meta_attribute(resource, "interleave")));
 	fact_set_number(item, "start_timeout_s", operation_timeout_s(resource, "start"));
 	fact_set_number(item, "stop_timeout_s", operation_timeout_s(resource, "stop"));
 	fact_set_number(item, "monitor_timeout_s",
@@ -256,16 +244,18 @@ static void add_own_resource(const struct resource *resource, struct json_object
 				? operation_timeout_s(resource, "monitor")
 				: 0);
 	fact_set_flag(item, "promotable",
-		      settings_is_true(meta_attribute(resource, "promotable")) ||
+		      cib_is_true(meta_attribute(resource, "promotable")) ||
 			      resource_is_in(resource, "master"));
 	fact_set_flag(item, "monitors_promoted", resource_is_monitored(resource, ROLE_PROMOTED));
 	fact_set_flag(item, "monitors_unpromoted",
 		      resource_is_monitored(resource, ROLE_UNPROMOTED));
+	settings_parameters(resource->cib, resource->own, item);
 	if (fact_is(item, "agent", "vxclust")) {
-		fact_set_number(
-			item, "join_timeout_s",
-			duration_or(parameter(resource, "join_timeout"), VX_JOIN_MS / 1000));
-		fact_set_text(item, "config", "%s", parameter(resource, "config"));
+		const struct json_object *values = fact_get(item, "parameters");
+
+		fact_set_number(item, "join_timeout_s",
+				duration_or(fact_text(values, "join_timeout"), VX_JOIN_MS / 1000));
+		fact_set_text(item, "config", "%s", fact_text(values, "config"));
 	}
 }
 
@@ -299,6 +289,7 @@ bool settings_pacemaker_cib(const char *xml, struct json_object *facts)
 		{
 			add_resource(cib, primitive, facts);
 		}
+		settings_dependencies(cib, facts);
 	}
 	xmlFreeDoc(document);
 	return is_cib;

@@ -63,8 +63,7 @@ void settings_sbd_file(const char *text, struct json_object *facts)
 	fact_set_number(facts, "watchdog_timeout_s",
 			timeout[0] != '\0' ? cib_duration_s(timeout)
 					   : SBD_WATCHDOG_TIMEOUT_DEFAULT_S);
-	fact_set_flag(facts, "watches_pacemaker",
-		      pacemaker[0] == '\0' || settings_is_true(pacemaker));
+	fact_set_flag(facts, "watches_pacemaker", pacemaker[0] == '\0' || cib_is_true(pacemaker));
 	sbd_add_disks(fact_text(variables, "SBD_DEVICE"), facts);
 	json_object_put(variables);
 }

@@ -148,7 +148,24 @@ static void cib_parse_nodes(const char *xml, struct cib *cib)
 	}
 }
 
-static bool cib_is_false(const char *value)
+bool cib_is_true(const char *value)
+{
+	static const char *const words[] = { "true", "on", "yes", "y", "1" };
+
+	for (size_t i = 0; i < VX_COUNT_OF(words); i++) {
+		if (strcasecmp(value, words[i]) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+bool cib_parameter_is_true(const char *value)
+{
+	return cib_is_true(value) || strcmp(value, "ja") == 0;
+}
+
+bool cib_is_false(const char *value)
 {
 	static const char *const words[] = { "false", "off", "no", "n", "0" };
 

@@ -50,5 +50,10 @@ bool cib_stops_without_quorum(const char *xml);
 
 /* A duration in one of Pacemaker's forms, rounded up to whole seconds. 0: not a duration. */
 uint32_t cib_duration_s(const char *text);
+/* Pacemaker's words for a boolean, in any case. Another word is neither. */
+bool cib_is_true(const char *value);
+bool cib_is_false(const char *value);
+/* The same for a parameter of an agent, for which ocf_is_true knows one more word. */
+bool cib_parameter_is_true(const char *value);
 
 #endif

@@ -7,6 +7,9 @@
 
 #include <libxml/parser.h>
 
+#include "agent/pacemaker/cib.h"
+#include "base/facts.h"
+
 xmlDoc *cib_tree_parse(const char *xml, size_t length)
 {
 	const int options = XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING;
@@ -103,4 +106,81 @@ const char *resource_pair(const xmlNode *root, const xmlNode *resource, const ch
 const char *resource_parameter(const xmlNode *root, const xmlNode *resource, const char *name)
 {
 	return resource_pair(root, resource, "instance_attributes", name);
+}
+
+/* An element may stand for another one of its kind. */
+static const xmlNode *element_resolve(const xmlNode *root, const xmlNode *element)
+{
+	const char *id = element_value(element, "id-ref");
+
+	return (id[0] != '\0' ? element_find(root, (const char *)element->name, id) : NULL)
+		       ?: element;
+}
+
+static void parameters_add(const xmlNode *root, const xmlNode *owner, struct json_object *values)
+{
+	for (const xmlNode *child = owner->children; child != NULL; child = child->next) {
+		const xmlNode *set = element_is(child, "instance_attributes")
+					     ? element_resolve(root, child)
+					     : NULL;
+
+		FOR_EACH_ELEMENT(own, set, "nvpair")
+		{
+			const xmlNode *pair = element_resolve(root, own);
+			const char *name =
+				element_value(element_has(own, "name", "") ? pair : own, "name");
+
+			if (fact_get(values, name) == NULL) {
+				fact_set_text(values, name, "%s", element_value(pair, "value"));
+			}
+		}
+	}
+}
+
+struct json_object *resource_parameters(const xmlNode *root, const xmlNode *resource)
+{
+	struct json_object *values = facts_new();
+
+	parameters_add(root, resource, values);
+	parameters_add(root, resource_template(root, resource), values);
+	for (const xmlNode *at = resource; at != resource_top(resource); at = at->parent) {
+		parameters_add(root, at->parent, values);
+	}
+	return values;
+}
+
+bool resource_has_agent(const xmlNode *root, const xmlNode *resource, const char *agent)
+{
+	const xmlNode *template = resource_template(root, resource);
+
+	return element_has(template, "provider", "vxha") &&
+	       (agent == NULL || element_has(template, "type", agent));
+}
+
+static bool element_replicates(const xmlNode *node)
+{
+	return element_is(node, "clone") || element_is(node, "master") ||
+	       element_is(node, "bundle");
+}
+
+const xmlNode *resource_top(const xmlNode *resource)
+{
+	while (element_is(resource->parent, "group") || element_replicates(resource->parent)) {
+		resource = resource->parent;
+	}
+	return resource;
+}
+
+bool resource_is_cloned(const xmlNode *resource)
+{
+	return element_replicates(resource_top(resource));
+}
+
+bool resource_is_promotable(const xmlNode *resource)
+{
+	const xmlNode *top = resource_top(resource);
+
+	return element_is(top, "master") ||
+	       (element_is(top, "clone") &&
+		cib_is_true(element_pair(top, "meta_attributes", "promotable") ?: ""));
 }

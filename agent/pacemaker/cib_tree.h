@@ -42,4 +42,18 @@ const char *resource_pair(const xmlNode *root, const xmlNode *resource, const ch
 			  const char *name);
 const char *resource_parameter(const xmlNode *root, const xmlNode *resource, const char *name);
 
+struct json_object;
+
+/*
+ * Returns all parameters as facts, which the caller frees: the resource's own, and those of its
+ * template, group and clone. References are followed, and rules are not evaluated.
+ */
+struct json_object *resource_parameters(const xmlNode *root, const xmlNode *resource);
+/* agent NULL: any agent of vxha. */
+bool resource_has_agent(const xmlNode *root, const xmlNode *resource, const char *agent);
+/* Returns the outermost clone, bundle or group around the resource, or the resource itself. */
+const xmlNode *resource_top(const xmlNode *resource);
+bool resource_is_cloned(const xmlNode *resource);
+bool resource_is_promotable(const xmlNode *resource);
+
 #endif

@@ -11,6 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/process/child.h"
 #include "base/errors.h"
@@ -30,6 +32,7 @@ struct pacemaker_request {
 	bool reads_cib;	    /* the output goes to cib_parse() */
 	bool reads_stops;   /* the output goes to cib_stops_without_quorum() */
 	bool fences, split; /* the options follow the fencing policy when the tool starts */
+	bool reports_failure;
 };
 
 struct pacemaker_lane {
@@ -389,53 +392,43 @@ int pacemaker_attr_set(struct pacemaker *pacemaker, const char *name, const char
 			     pacemaker_request_new("attrd_updater", "-n", name, "-U", value, NULL));
 }
 
-/* The agent wrote one line: the name of its resource. */
-static int pacemaker_read_resource(char *out, size_t size)
-{
-	char path[PATH_MAX];
-
-	snprintf(path, sizeof(path), "%s/resource", path_run_dir());
-
-	FILE *file = fopen(path, "re");
-
-	if (file == NULL) {
-		return -ENOENT;
-	}
-
-	bool got = fgets(out, (int)size, file) != NULL;
-
-	fclose(file);
-	if (!got) {
-		return -ENOENT;
-	}
-	out[strcspn(out, "\n")] = '\0';
-	return 0;
-}
-
 bool pacemaker_has_resource(void)
 {
-	char name[VX_NODENAME_MAX + 2];
+	char path[PATH_MAX];
+	struct stat file;
 
-	return pacemaker_read_resource(name, sizeof(name)) == 0;
+	snprintf(path, sizeof(path), "%s/resource", path_run_dir());
+	return stat(path, &file) == 0 && file.st_size > 0;
 }
 
-int pacemaker_fail(struct pacemaker *pacemaker, const char *resource, const char *node)
+int pacemaker_fail(struct pacemaker *pacemaker, const char *node)
 {
-	char name[VX_NODENAME_MAX + 2];
+	char path[PATH_MAX];
+	struct pacemaker_request *request;
 
-	if (resource == NULL) {
-		int rc = pacemaker_read_resource(name, sizeof(name));
-
-		if (rc != 0) {
-			return rc;
-		}
-		resource = name;
-	}
-	if (!pacemaker_name_is_good(resource) || !pacemaker_name_is_good(node)) {
+	if (!pacemaker_name_is_good(node)) {
 		return -VX_E_SYNTAX;
 	}
-	return pacemaker_add(&pacemaker->node, pacemaker_request_new("crm_resource", "--fail", "-r",
-								     resource, "-N", node, NULL));
+	if (!pacemaker_has_resource()) {
+		return -ENOENT;
+	}
+	child_path_beside("vxclustadm", path);
+	request = pacemaker_request_new(access(path, X_OK) == 0 ? path : "vxclustadm",
+					"reportfailure", node, NULL);
+	if (request != NULL) {
+		request->reports_failure = true;
+	}
+	return pacemaker_add(&pacemaker->node, request);
+}
+
+bool pacemaker_is_told_of_failure(const struct pacemaker *pacemaker)
+{
+	for (size_t i = 0; i < pacemaker->node.count; i++) {
+		if (pacemaker->node.queue[i]->reports_failure) {
+			return false;
+		}
+	}
+	return true;
 }
 
 int pacemaker_fencing_enabled(struct pacemaker *pacemaker,

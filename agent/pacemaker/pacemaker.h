@@ -52,10 +52,12 @@ const struct cib *pacemaker_cib(const struct pacemaker *pacemaker);
 /* A transient attribute of this node. A newer value replaces one that waits. */
 int pacemaker_attr_set(struct pacemaker *pacemaker, const char *name, const char *value);
 /*
- * Says that the resource failed on the node. resource NULL: the one whose agent started us, as
- * the agent noted in /run/vxha/resource; -ENOENT if there is none (not started by Pacemaker).
+ * R50: makes Pacemaker monitor the resource vxclust on this node at once. Returns -ENOENT if
+ * Pacemaker has not started the daemons.
  */
-int pacemaker_fail(struct pacemaker *pacemaker, const char *resource, const char *node);
+int pacemaker_fail(struct pacemaker *pacemaker, const char *node);
+/* Returns false until that monitor has ended or has been given up. */
+bool pacemaker_is_told_of_failure(const struct pacemaker *pacemaker);
 /* Did the agent of a resource start us? */
 bool pacemaker_has_resource(void);
 /* Is fencing enabled in the cluster? fn is called once, from the loop. */

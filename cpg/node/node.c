@@ -17,6 +17,7 @@
 #include "base/text.h"
 
 #define NODE_END_MS 1500 /* after an abort: what was spawned gets going, answers go out */
+#define NODE_END_POLL_MS 100
 
 /* ---- names ---- */
 
@@ -175,6 +176,11 @@ static void node_on_end(void *ctx)
 {
 	struct node *node = ctx;
 
+	/* R50: the monitor asks this daemon for the reason. */
+	if (!node->terminating && !pacemaker_is_told_of_failure(node->pacemaker)) {
+		loop_timer_set(node->loop, &node->end_timer, NODE_END_POLL_MS, node_on_end, node);
+		return;
+	}
 	node->ended(node->ctx, node->end_code);
 }
 
@@ -215,7 +221,7 @@ static void fx_gone(struct node *node, const struct view_effect *effect)
 	node_adm_done(node, ADM_WAITS_ABORT, 0, node->reason);
 	node_adm_done(node, ADM_WAITS_SWITCH, -VX_E_ABORTED, node->reason);
 	if (failed) {
-		(void)pacemaker_fail(node->pacemaker, NULL, node_self_name(node));
+		(void)pacemaker_fail(node->pacemaker, node_self_name(node));
 	}
 	if (failed || node->terminating) {
 		node_end(node, failed ? 1 : 0);

@@ -253,10 +253,16 @@ int pacemaker_attr_set(struct pacemaker *pacemaker, const char *name, const char
 }
 
 /* The supervisor in host.c notices a failed node by itself. */
-int pacemaker_fail(struct pacemaker *pacemaker, const char *resource, const char *node)
+int pacemaker_fail(struct pacemaker *pacemaker, const char *node)
 {
-	(void)pacemaker, (void)resource, (void)node;
+	(void)pacemaker, (void)node;
 	return 0;
+}
+
+bool pacemaker_is_told_of_failure(const struct pacemaker *pacemaker)
+{
+	(void)pacemaker;
+	return true;
 }
 
 bool pacemaker_has_resource(void)

@@ -70,10 +70,16 @@ value() {
 	xmllint --xpath "string($1)" "$cib"
 }
 
+# R52: vxdctl check would find nothing in the constraints and parameters.
+is_complete() {
+	"$tree/build/bin/vxclustadm" settings pacemaker | jq -e '.state == "running" and
+		([.missing[]?, (.resources[]? | .faults[]?, .unknown[]?)] | debug | length == 0)' >/dev/null
+}
+
 # passes TOOL NAME BASE DRILL...
 passes() {
 	cp "$work/$3.xml" "$cib" && needs_each_parameter "$1" "$2" && loads_without_warning "$1" "$2" &&
-		settles && crm_verify -x "$cib" && cp "$cib" "$work/$2.xml" && shows_as_on_page "$2" || return
+		settles && crm_verify -x "$cib" && cp "$cib" "$work/$2.xml" && shows_as_on_page "$2" && is_complete || return
 	xmllint --xpath '//configuration//nvpair' "$cib" | sed 's/ id="[^"]*"//' | sort >"$work/$2.$1"
 	[ "$1" = pcs ] || diff "$work/$2.pcs" "$work/$2.crm" || return
 	shift 3

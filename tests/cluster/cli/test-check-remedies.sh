@@ -69,6 +69,19 @@ meta() {	# meta RESOURCE NAME VALUE
 	offline crm_resource --resource "$1" --meta --set-parameter "$2" --parameter-value "$3"
 }
 
+parameter() {	# parameter RESOURCE NAME VALUE
+	offline crm_resource --resource "$1" --set-parameter "$2" --parameter-value "$3"
+}
+
+knows_parameters() {	# knows_parameters AGENT
+	local pairs
+
+	pairs=$("$TREE/ocf/$1" meta-data | sed -n 's|^<parameter name="\([^"]*\)".*|<nvpair id="all-\1" name="\1" value="1"/>|p')
+	[ -n "$pairs" ] && add "<primitive id='all' class='ocf' provider='vxha' type='$1'>
+		<instance_attributes id='all-parameters'>$pairs</instance_attributes></primitive>" &&
+		not advises resources.parameters 'Remove them' && remove primitive all
+}
+
 primitive() {	# primitive ID AGENT
 	echo "<primitive id='$1' class='ocf' provider='vxha' type='$2'><operations>
 		<op id='$1-start' name='start' interval='0s' timeout='600s'/><op id='$1-stop' name='stop' interval='0s' timeout='600s'/>
@@ -141,6 +154,17 @@ mends resources.config 'Add: op monitor interval=19s timeout=30s role=Promoted' 
 check "it loses the other monitor" remove op dg-20s
 # Remedy: resources.config: Add: op monitor interval=20s
 mends resources.config 'Add: op monitor interval=20s timeout=30s' monitor dg 20s 30s
+
+check "the disk group gets a name, and a parameter with a typo" eval 'parameter dg diskgroup data && parameter dg privat 1'
+# Remedy: resources.parameters: Remove them
+mends resources.parameters 'Remove them' offline crm_resource --resource dg --delete-parameter privat
+check "it becomes private" parameter dg private true
+# Remedy: resources.parameters: Take it out of its clone
+mends resources.parameters 'Take it out of its clone' \
+	eval 'remove clone dg-clone && add "$(primitive dg vxdg)" && parameter dg diskgroup data && parameter dg private true'
+for agent in vxclust vxdg vxvol vxtape; do
+	check "the check knows each parameter of $agent" knows_parameters $agent
+done
 
 echo "# fence devices"
 check "a fence device has no delay" add '<primitive id="fence" class="stonith" type="fence_ipmilan"/>'

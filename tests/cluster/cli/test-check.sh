@@ -1,16 +1,19 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=94 cpu=24
+# test: tier=ci lab=own seconds=150 cpu=45
 #
 # vxdctl check on two nodes with real Corosync, Pacemaker and a quorum device: before vxha runs, on a
 # fit cluster, with mistakes in each part, while daemons hang, and after the cluster was stopped.
-# Rules: R26.
+# vxstatus knows what Pacemaker leaves alone, and a node that only votes; crm_mon has the cause of a failure.
+# Rules: R26, R50, R51, R52.
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
 
 NODES="a b"
 export NODES
+MAINTENANCE='^WARNING: The cluster is in maintenance mode.* resource\.$'
+OPERATIONS='op monitor interval=20s timeout=30s op start timeout=120s op stop timeout=120s'
 
 # finds NODE EXIT-CODE "STATUS:ID..." [WORDS...]: exactly these findings are not ok, and the report has the words.
 finds() {
@@ -50,6 +53,19 @@ stop_timeout() {
 	on a cibadmin --modify --xml-text "<op id=\"vxclust-stop-interval-0s\" timeout=\"$1\"/>"
 }
 
+# pastes PROGRAM: types the lines of the report that begin with it.
+pastes() {
+	on a bash -ec "vxdctl -q check | grep -E '^ +(printf .*)?$1 ' | tee /dev/stderr | sh -e"
+}
+
+forget_constraints() {
+	on a cibadmin --delete-all --force --xpath '//rsc_order|//rsc_colocation'
+}
+
+parameter() {	# parameter RESOURCE NAME [VALUE]
+	if [ $# = 3 ]; then on a crm_resource -r "$1" -p "$2" -v "$3"; else on a crm_resource -r "$1" -d "$2"; fi
+}
+
 # What a check must leave as it is.
 state() {
 	on a sh -c 'cibadmin --query --scope configuration; vxdctl audit; vxprint -ht' | cksum
@@ -86,8 +102,75 @@ check "node b is fit, with the stall of this Corosync" finds b 0 "" "Corosync 11
 check "the text says so too" output_has '^Node a is fit: 0 errors' on a vxdctl check
 check_is "the checks changed nothing" "$before" "$(state)"
 
-echo "# mistakes"
+echo "# what Pacemaker does"
+check "vxiod of b dies" lab kill b vxiod
+wait_for 60 "crm_mon names it as the cause" output_has "vxclust .* on b returned .*vxiod" on a crm_mon -1
+wait_for 90 "b is a member again" settled 2 a b
+wait_for 60 "... and the failure is still shown" output_has "vxclust .* on b returned .*vxiod" \
+	on a sh -c 'crm_resource --wait --timeout 10s && crm_mon -1'
+check "a rule keeps vxclust off the nodes that have an attribute" on a sh -c \
+	'pcs node attribute b kind=arbiter && crm -F configure location arbiter vxclust-clone rule -inf: kind eq arbiter'
+wait_for 90 "b leaves" settled 1 a
+wait_for 60 "vxstatus on a does not miss it" status_says a 0 ^OK
+wait_for 60 "b knows that it only votes" status_says b 0 '^OK: this node only votes'
+check "both are fit" eval 'is_fit a && is_fit b'
+check "b goes into standby, and loses the attribute" on a sh -c 'pcs node standby b && pcs node attribute b kind='
+check "now it is missed" status_says a 1 '^WARNING: Node b is not in the cluster'
+check "the standby ends" on a pcs node unstandby b
+wait_for 90 "b joins" settled 2 a b
+wait_for 60 "vxstatus is content" status_says a 0 ^OK
+check "vxclust becomes unmanaged" on a pcs resource unmanage vxclust-clone
+check "vxstatus names it" status_says b 1 'Resource vxclust is unmanaged'
+# Remedy: resource.unmanaged: Afterwards: crm_resource
+check "its remedy is typed" on a sh -c "vxstatus -q | sed -n 's/.*Afterwards: //p' | sh -e"
+check "the resource defaults say maintenance" on a crm_attribute --type rsc_defaults --name maintenance --update true
+check "vxstatus names it" status_says b 1 'Resource vxclust is in maintenance mode'
+# Remedy: resource.unmanaged: Afterwards: crm_attribute
+check "its remedy is typed" on a sh -c "vxstatus -q | sed -n 's/.*Afterwards: //p' | sh -e"
+check "b is in maintenance mode" on a pcs node maintenance b
+check "vxstatus names only that" status_says a 1 '^WARNING: Node b is in maintenance mode.*there\.$'
+# Remedy: node.maintenance: Afterwards
+check "it ends" on a pcs node unmaintenance b
+check "the cluster is in maintenance mode" property maintenance-mode true
+check "vxstatus names only that" status_says b 1 "$MAINTENANCE"
+# Remedy: cluster.maintenance: Afterwards
+check "it ends" on a pcs property set maintenance-mode=false
+wait_for 60 "vxstatus is content" status_says a 0 ^OK
+
+echo "# constraints and parameters"
 check "Pacemaker leaves the resources alone" property maintenance-mode true
+check "a service is configured without constraints, with its file system before its volume" on a crm -F configure <<EOF
+primitive dg ocf:vxha:vxdg params diskgroup=data $OPERATIONS
+clone dg-clone dg meta interleave=true
+primitive vol ocf:vxha:vxvol params diskgroup=data volume=vol1 require_exclusive=No $OPERATIONS
+primitive fs ocf:heartbeat:Filesystem params device=/dev/vx/dsk/data/vol1 directory=/mnt fstype=ext4
+group db fs vol
+commit
+EOF
+THREE="warning:resources.constraints warning:resources.constraints warning:resources.constraints"
+check "the check misses them" finds a 0 "$THREE" "dg needs vxclust" "vol needs dg" "fs needs vol"
+# Remedy: resources.constraints: Type the lines
+check "the lines for pcs are pasted" pastes pcs
+check "... and end the findings" is_fit a
+check "the mistakes are made again" eval 'forget_constraints && on a pcs resource group add db fs --before vol'
+check "the lines for crmsh are pasted" pastes crm
+check "... and end the findings" is_fit a
+check "three parameters get wrong values" eval 'parameter dg private Yes && parameter dg io_test "vol1 vol9" &&
+	parameter vxclust join_timeout soon'
+check "each is found" finds a 66 "$(printf 'error:resources.parameters %.0s' 1 2 3)error:resources.parameters" \
+	"Disk group data is shared" "no such volume" "'soon'" "is a clone"
+# Remedy: advise_change: Correct the parameter
+check "they are corrected" eval 'parameter dg private && parameter dg io_test vol1 && parameter vxclust join_timeout'
+check "the volume must be exclusive, and the file system names another" eval 'parameter vol require_exclusive &&
+	parameter fs device /dev/vx/dsk/data/vol9'
+check "both are found" finds a 66 "error:resources.parameters warning:resources.parameters" "is not exclusive" "data/vol9"
+# Remedy: resources.parameters: Run vxvol
+# Remedy: resources.parameters: Make the volume
+check "they are mended" eval 'on a vxvol -g data set exclusive=on vol1 && parameter fs device /dev/vx/dsk/data/vol1 && is_fit a'
+check "the service is removed" eval 'on a vxvol -g data set exclusive=off vol1 && forget_constraints &&
+	on a cibadmin --delete-all --force --xpath "//group[@id=\"db\"]|//clone[@id=\"dg-clone\"]"'
+
+echo "# mistakes"
 check "the fence device forgets b" fence_hosts a
 check "quorum is ignored" property no-quorum-policy ignore
 check "the stop of vxclust gets 10 s" stop_timeout 10s
@@ -103,14 +186,14 @@ wait_for 60 "vxstatus learns of that" status_says b 1 '^WARNING: Fencing is disa
 check "the check finds the same" finds a 66 "error:fencing.enabled" "pcs property set stonith-enabled=true"
 # Remedy: fencing.enabled: Run pcs
 check "it is enabled again" on a pcs property set stonith-enabled=true
-wait_for 60 "vxstatus is content" status_says b 0 ^OK
+wait_for 60 "vxstatus names only the maintenance" status_says b 1 "$MAINTENANCE"
 check "vxha.conf of b is saved" on b cp -p /etc/vxha/vxha.conf /tmp/good.conf
 check "... and gets a wrong key" on b sh -c 'echo "relocation_delay = 5" >>/etc/vxha/vxha.conf'
 check "vxstatus names its line" status_says b 1 '^WARNING: No daemon starts with this file: /etc/vxha/vxha.conf:[0-9]+: '
 check "the line turns fencing off instead" on b sed -i '$s/.*/fencing = unsafe-none/' /etc/vxha/vxha.conf
 check "vxstatus warns of that" status_says b 1 '^WARNING: With `fencing = unsafe-none`'
 check "the line is removed" on b cp -p /tmp/good.conf /etc/vxha/vxha.conf
-check "vxstatus is content" status_says b 0 ^OK
+check "vxstatus names only the maintenance" status_says b 1 "$MAINTENANCE"
 check "fence_scsi is added, for disks that have no reservations" on a cibadmin --create --scope resources --xml-text \
 	'<primitive id="scsi" class="stonith" type="fence_scsi"><instance_attributes id="scsi-parameters">
 	<nvpair id="scsi-devices" name="devices" value="/dev/vxdisk/d1"/></instance_attributes></primitive>'

@@ -156,14 +156,13 @@ TEST_CASE("pacemaker", .setup = setup, .teardown = teardown, .timeout_s = 30);
 START_TEST(tools_get_the_right_words)
 {
 	write_tool("attrd_updater", "[ \"$2\" != last ] || touch done");
-	write_tool("crm_resource", "touch failed");
+	write_tool("vxclustadm", "touch failed");
 	write_file("resource", 0644, "vxclust\n");
 	ck_assert_int_eq(pacemaker_terminate(scene.pacemaker, "node-2.example"), 0);
 	scene_wait_file(&scene, "calls");
-	ck_assert_int_eq(pacemaker_fail(scene.pacemaker, NULL, "node-1"), 0);
-	scene_wait_file(&scene, "failed");
-	unlink("failed");
-	ck_assert_int_eq(pacemaker_fail(scene.pacemaker, "other", "node-1"), 0);
+	ck_assert(pacemaker_is_told_of_failure(scene.pacemaker));
+	ck_assert_int_eq(pacemaker_fail(scene.pacemaker, "node-1"), 0);
+	ck_assert(!pacemaker_is_told_of_failure(scene.pacemaker));
 	scene_wait_file(&scene, "failed");
 	write_tool("stonith_admin", "touch rebooted");
 	write_file("cibadmin", 0755, "#!/bin/sh\nexit 102\n");
@@ -172,8 +171,7 @@ START_TEST(tools_get_the_right_words)
 	ck_assert_int_eq(pacemaker_attr_set(scene.pacemaker, "last", "1"), 0);
 	scene_wait_file(&scene, "done");
 	expect_calls("attrd_updater -n terminate -U true -N node-2.example\n"
-		     "crm_resource --fail -r vxclust -N node-1\n"
-		     "crm_resource --fail -r other -N node-1\n"
+		     "vxclustadm reportfailure node-1\n"
 		     "stonith_admin --reboot node-3 --tolerance 3 --timeout 60\n"
 		     "attrd_updater -n last -U 1\n");
 }
@@ -232,13 +230,11 @@ START_TEST(names_that_are_none)
 		ck_assert_int_eq(pacemaker_terminate(scene.pacemaker, bad[i]), -VX_E_SYNTAX);
 		ck_assert_int_eq(pacemaker_fence(scene.pacemaker, bad[i], false), -VX_E_SYNTAX);
 		ck_assert_int_eq(pacemaker_attr_set(scene.pacemaker, "x", bad[i]), -VX_E_SYNTAX);
-		ck_assert_int_eq(pacemaker_fail(scene.pacemaker, bad[i], "a"), -VX_E_SYNTAX);
+		ck_assert_int_eq(pacemaker_fail(scene.pacemaker, bad[i]), -VX_E_SYNTAX);
 	}
-	ck_assert_int_eq(pacemaker_fail(scene.pacemaker, NULL, "a"), -ENOENT);
+	ck_assert_int_eq(pacemaker_fail(scene.pacemaker, "a"), -ENOENT);
 	write_file("resource", 0644, "");
-	ck_assert_int_eq(pacemaker_fail(scene.pacemaker, NULL, "a"), -ENOENT);
-	write_file("resource", 0644, "-x\n");
-	ck_assert_int_eq(pacemaker_fail(scene.pacemaker, NULL, "a"), -VX_E_SYNTAX);
+	ck_assert_int_eq(pacemaker_fail(scene.pacemaker, "a"), -ENOENT);
 }
 END_TEST
 

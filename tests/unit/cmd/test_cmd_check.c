@@ -67,6 +67,16 @@ static const char fit_node[] =
 	"skipped:disks.paths"
 #define DEVICE "/pacemaker/fence_devices/0/"
 #define VXCLUST "/pacemaker/resources/0/"
+#define RESOURCE(agent, parameters) \
+	"'/storage/groups/0':{'name':'data','id':'1.a','shared':true}," \
+	"'/storage/labels':[{'name':'home','id':'2.a','shared':false},{'name':'deported'}]," \
+	"'/storage/volumes':[{'group':'data','name':'v'}]," \
+	"'/pacemaker/resources/-':{'id':'r','agent':'" agent "','start_timeout_s':200," \
+	"'stop_timeout_s':200,'monitor_timeout_s':30,'parameters':{" parameters "}},"
+#define MISSING(group) \
+	"'/pacemaker/missing':[{'dependent':'fs','provider':'r','group':'" group "'," \
+	"'pcs':['pcs line'],'crmsh':['crm line']}]"
+#define VOTER "'/management':{'node':'d','nodes':[{'name':'d','votes_only':true}]},"
 
 static const struct {
 	const char *changes;
@@ -239,6 +249,35 @@ static const struct {
 	{ WATCHDOG QDEVICE, "error:sbd.timeouts", "sync_timeout" },
 	{ WATCHDOG QDEVICE "'/corosync/qdevice_sync_timeout_ms':5000", "", "" },
 	{ WATCHDOG "'/corosync/token_ms':10000", "warning:sbd.timeouts", "10000 ms" },
+
+	/* R51 */
+	{ VOTER "'/corosync/nodes/-':{'name':'a','votes':1}", "", "one of 3 members" },
+	{ VOTER "'/vxiod':{},'/vxconfigd':{},'/vxclustd':{},'/conf/devices':0", "", "only votes" },
+
+	/* R52 */
+	{ RESOURCE("vxdg", "'diskgroup':'deported','private':false"), "", "" },
+	{ RESOURCE("vxdg", "'diskgroup':'data','dgid':'1.a','private':false,'volumes':'v'"), "",
+	  "" },
+	{ RESOURCE("vxdg", "'diskgroup':'home','private':true,'volumes':'unseen'"), "", "" },
+	{ RESOURCE("vxdg", "'diskgroup':'dat'"), "warning:resources.parameters", "restarts the" },
+	{ RESOURCE("vxdg", "'diskgroup':'home','private':false"), "error:resources.parameters",
+	  "home is private, but r lacks private=true" },
+	{ RESOURCE("vxdg", "'diskgroup':'data','private':true"), "error:resources.parameters",
+	  "data is shared" },
+	{ RESOURCE("vxdg", "'diskgroup':'data','dgid':'9.z'"), "error:resources.parameters",
+	  "has the id 1.a" },
+	{ RESOURCE("vxdg", "'diskgroup':'data','io_test':'v w'"), "error:resources.parameters",
+	  "io_test of r. That restarts nothing" },
+	{ RESOURCE("vxvol", "'diskgroup':'data','volume':'v','require_exclusive':true"),
+	  "error:resources.parameters", "vxvol -g data set exclusive=on v" },
+	{ RESOURCE("vxvol", "'diskgroup':'data','volume':'v','require_exclusive':false"), "", "" },
+	{ RESOURCE("vxvol", "'diskgroup':'data','volume':'w'"), "error:resources.parameters",
+	  "no such volume" },
+	{ "'/pacemaker/devices':[{'resource':'fs','group':'data','volume':'w'}]",
+	  "warning:resources.parameters", "fs names a device of volume data/w" },
+	{ RESOURCE("vxdg", "") MISSING("data"), "warning:resources.constraints",
+	  " pcs line\n           crm line\n" },
+	{ RESOURCE("vxdg", "") MISSING("home"), "", "" },
 
 	/* resources */
 	{ "'/pacemaker/resources':[]", "warning:resources.config", "ocf_vxha_vxclust(7)" },

@@ -172,6 +172,33 @@ START_TEST(a_disk_fails_only_if_every_member_has_lost_it)
 }
 END_TEST
 
+/* R51 */
+START_TEST(a_node_that_only_votes_is_missed_only_without_its_vote)
+{
+	struct json_object *management = facts_new(), *node = fact_add_item(management, "nodes");
+
+	replies.management = management;
+	cluster->node[1]->state = VX__NODE_STATE__NODE_OUT;
+	fact_set_text(node, "name", "b");
+	fact_set_flag(node, "votes_only", true);
+	ck_assert_str_eq(problems("warning"), "node.out");
+	fact_set_flag(node, "votes", true);
+	ck_assert_str_eq(problems("ok"), "");
+
+	replies = (struct status_replies){
+		.has_corosync_conf = true,
+		.error = { -VX_E_NODAEMON, -VX_E_NODAEMON, -VX_E_NODAEMON },
+		.management = management,
+	};
+	ck_assert_str_eq(problems("unknown"), "daemon.none");
+	fact_set_text(management, "node", "b");
+	ck_assert_str_eq(problems("critical"), "cluster.quorum");
+	fact_set_flag(management, "quorate", true);
+	ck_assert_str_eq(problems("ok"), "");
+	json_object_put(management);
+}
+END_TEST
+
 START_TEST(a_path_that_is_not_reported_keeps_its_state)
 {
 	set_paths(0, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_DOWN);

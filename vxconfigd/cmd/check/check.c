@@ -12,6 +12,10 @@
 
 #define STATUS_WIDTH 8
 #define ID_WIDTH 20
+#define COMMAND_INDENT 11
+
+/* The lists of commands that a finding may have. */
+static const char *const tools[] = { "pcs", "crmsh" };
 
 struct check_tally {
 	size_t errors, warnings, skipped;
@@ -64,6 +68,11 @@ static void check_print_json(const struct json_object *report, const char *node,
 		for (size_t i = 0; i < VX_COUNT_OF(key); i++) {
 			json_add_text(entry, key[i], fact_text(finding, key[i]));
 		}
+		for (size_t i = 0; i < VX_COUNT_OF(tools); i++) {
+			for (size_t k = 0; fact_word(finding, tools[i], k) != NULL; k++) {
+				fact_add_word(entry, tools[i], fact_word(finding, tools[i], k));
+			}
+		}
 	}
 	json_print(root, out);
 }
@@ -80,6 +89,12 @@ static void check_print_text(const struct json_object *report, const char *node,
 		if (!fact_is(finding, "remedy", "")) {
 			fprintf(out, "%-*s %-*s %s\n", STATUS_WIDTH, "", ID_WIDTH,
 				"  remedy:", fact_text(finding, "remedy"));
+		}
+		for (size_t i = 0; i < VX_COUNT_OF(tools); i++) {
+			for (size_t k = 0; fact_word(finding, tools[i], k) != NULL; k++) {
+				fprintf(out, "%*s%s\n", COMMAND_INDENT, "",
+					fact_word(finding, tools[i], k));
+			}
 		}
 	}
 	fprintf(out, "Node %s %s: %zu error%s, %zu warning%s, %zu skipped.\n", node, tally->phrase,

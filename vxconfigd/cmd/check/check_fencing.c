@@ -62,7 +62,7 @@ void check_fencing_enabled(struct check *check)
 			  "volumes.");
 		check_remedy(check,
 			     "Remove that line from %s, then put this node in standby and bring it "
-			     "back.",
+			     "back. The standby moves or stops the node's services.",
 			     fact_text(check->conf, "file"));
 	}
 	if (!fact_flag(check->pacemaker, "configured")) {
@@ -94,7 +94,8 @@ static void check_devices(struct check *check)
 			  "stay frozen on all others.",
 			  uncovered.text);
 		check_remedy(check, "Create or enable a fence device, or add the node to its "
-				    "pcmk_host_list or pcmk_host_map.");
+				    "pcmk_host_list or pcmk_host_map. With fence_scsi or "
+				    "fence_mpath, that can restart all services.");
 	}
 	FACT_FOR_EACH (device, check->pacemaker, "fence_devices") {
 		if (!check_device_fences(device) || fact_is(device, "agent", "fence_watchdog")) {
@@ -158,7 +159,8 @@ static void check_race(struct check *check)
 		check_add(check, CHECK_WARNING, "fencing.race",
 			  "After a cut, both nodes can fence each other at the same moment.");
 		check_remedy(check, "Give the fence device pcmk_delay_base for one node, or "
-				    "pcmk_delay_max; or add a quorum device.");
+				    "pcmk_delay_max; or add a quorum device. A new parameter of "
+				    "fence_scsi or fence_mpath can restart all services.");
 	}
 	check_else_ok(check, "fencing.race", "After a cut, only one node wins the race to fence.");
 }

@@ -304,6 +304,24 @@ static struct json_object *add_disk(const struct path_row *row, struct json_obje
 	return disk;
 }
 
+static void add_labels(const Vx__Reply *reply, struct json_object *facts)
+{
+	for (size_t i = 0; i < reply->n_disk; i++) {
+		const Vx__DiskInfo *info = reply->disk[i];
+
+		if (info->dgid[0] != '\0' && !info->imported) {
+			struct json_object *label = fact_add_item(facts, "labels");
+
+			fact_set_text(label, "name", "%s", info->group);
+			fact_set_text(label, "id", "%s", info->dgid);
+			/* The labels of a deported group do not show its kind. */
+			if (info->cluster[0] != '\0' || info->host[0] != '\0') {
+				fact_set_flag(label, "shared", info->cluster[0] != '\0');
+			}
+		}
+	}
+}
+
 static void add_paths(const Vx__Reply *reply, struct json_object *facts)
 {
 	const struct disk_choice all = { .group = "" };
@@ -320,6 +338,7 @@ static void add_paths(const Vx__Reply *reply, struct json_object *facts)
 		}
 	}
 	free(row);
+	add_labels(reply, facts);
 	for (size_t i = 0; i < reply->n_node; i++) {
 		fact_add_word(facts, reply->node[i]->io != NULL ? "nodes" : "silent_nodes",
 			      reply->node[i]->node);
@@ -333,6 +352,8 @@ static void add_groups(const Vx__Reply *reply, struct json_object *facts)
 		struct json_object *group = fact_add_item(facts, "groups");
 
 		fact_set_text(group, "name", "%s", info->config->dg->name);
+		fact_set_text(group, "id", "%s", info->config->dg->dgid);
+		fact_set_flag(group, "shared", info->config->dg->shared);
 		if (strcmp(info->state, "disabled") == 0) {
 			fact_set_text(group, "disabled", "%s",
 				      info->reason[0] != '\0' ? info->reason
@@ -350,6 +371,11 @@ static void add_volumes(const Vx__Reply *reply, struct json_object *facts)
 
 		check_gather_hosts(config, facts);
 		for_each_volume (vol, config) {
+			struct json_object *item = fact_add_item(facts, "volumes");
+
+			fact_set_text(item, "group", "%s", config->dg->name);
+			fact_set_text(item, "name", "%s", vol->name);
+			fact_set_flag(item, "exclusive", vol->exclusive);
 			if (volume_lacks_log(config, vol, cost)) {
 				struct json_object *volume = fact_add_item(facts, "unlogged");
 
@@ -473,6 +499,7 @@ struct json_object *check_gather(void)
 		{ "storage", probe_storage, NULL },
 		{ "corosync", NULL, "settings" },
 		{ "pacemaker", NULL, "settings" },
+		{ "management", NULL, "settings" },
 		{ "sbd", NULL, "settings" },
 		{ "coverage", NULL, "coverage" },
 	};
@@ -499,4 +526,24 @@ struct json_object *check_gather(void)
 	}
 	probes_run(&conf, 1, VX_CHECK_CONF_MS, facts);
 	return facts;
+}
+
+struct json_object *check_gather_management(unsigned int timeout_s)
+{
+	const unsigned int timeout_ms = (timeout_s + 1) * 1000;
+	char path[PATH_MAX], seconds[16];
+	struct capture job = { .argv = (const char *const[]){ path, "--timeout", seconds,
+							      "settings", "management", NULL } };
+
+	child_path_beside("vxclustadm", path);
+	if (access(path, X_OK) != 0) {
+		return NULL;
+	}
+	snprintf(seconds, sizeof(seconds), "%u", timeout_s);
+	capture_run(&job, 1, timeout_ms);
+
+	struct json_object *section = probe_result(&job, timeout_ms);
+
+	capture_free(&job, 1);
+	return section;
 }

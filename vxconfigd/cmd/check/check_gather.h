@@ -12,9 +12,11 @@
  *			running, error (it does not answer), replaced, started_s
  *	vxclustd	also state, reason, detail, protocol, members[name, protocol_max]
  *	vxiod		also block_driver, block_driver_reason, io_backend, io_uring_error
- *	storage		groups[name, disabled], nodes[], silent_nodes[],
+ *	storage		groups[name, id, shared, disabled], nodes[], silent_nodes[],
+ *			volumes[group, name, exclusive], labels[name, id, shared] of the groups
+ *			that are not imported here,
  *			disks[name, group, missing_on[], multipath, paths, paths_up, failover_s]
- *	corosync, pacemaker, sbd
+ *	corosync, pacemaker, management, sbd
  *			the output of `vxclustadm settings`
  *	coverage	the output of `vxclustadm coverage`
  */
@@ -27,6 +29,11 @@ struct json_object;
 
 /* Returns within VX_CHECK_MS + VX_CHECK_CONF_MS. The caller frees the facts. */
 struct json_object *check_gather(void);
+/*
+ * Returns only the section "management", within about timeout_s; or NULL if vxclustadm is not
+ * installed. The caller frees it.
+ */
+struct json_object *check_gather_management(unsigned int timeout_s);
 /*
  * Adds to the section "storage": hosts[group, name, has_quorum, needed_by[], lacks_log_of[]], and
  * the group's name to shipping[] if it has ioship.

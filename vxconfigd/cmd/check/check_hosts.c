@@ -93,7 +93,8 @@ static void check_token_link(struct check *check, const struct json_object *link
 			fact_text(shared, "node"), fact_text(shared, "link"));
 		check_remedy(check,
 			     "Repair the other link, remove data_link from vxha.conf, or set "
-			     "link_mode to passive in corosync.conf and restart Corosync.");
+			     "link_mode to passive in corosync.conf and restart Corosync. That "
+			     "restart moves or stops the node's services.");
 	}
 	check_else_ok(check, "hosts.link", "The data of volumes have a link of their own.");
 }

@@ -75,7 +75,8 @@ static void check_block_driver(struct check *check)
 	} else if (reason[0] != '\0') {
 		check_add(check, CHECK_ERROR, "kernel.block_driver",
 			  "Volumes get no block devices: %s.", reason);
-		check_remedy(check, "Set block_driver = auto in vxha.conf, and restart vxiod.");
+		check_remedy(check, "Set block_driver = auto in vxha.conf, and restart vxiod. That "
+				    "moves or stops the node's services.");
 	}
 }
 
@@ -95,7 +96,8 @@ static void check_conf_age(struct check *check)
 		check_add(check, CHECK_WARNING, "conf.file", "%s was changed after %s read it.",
 			  fact_text(check->conf, "file"), older.text);
 		check_remedy(check, "Put this node in standby and bring it back. For a new `disks` "
-				    "line, vxconfigd -k is enough.");
+				    "line, vxconfigd -k is enough. The standby moves or stops the "
+				    "node's services.");
 	}
 }
 
@@ -152,7 +154,8 @@ static void check_service(struct check *check, const struct json_object *service
 		check_remedy(check, "Install %s with its command-line tools.", name);
 	} else if (fact_is(service, "state", "silent")) {
 		check_add(check, CHECK_ERROR, id, "%s does not answer.", name);
-		check_remedy(check, "Read its log. If it hangs, fence this node from another one.");
+		check_remedy(check, "Read its log. If it hangs, fence this node from another one. "
+				    "Its services then restart elsewhere.");
 	} else if (member) {
 		check_add(check, CHECK_ERROR, id,
 			  "%s is not running, although this node is a member. Nothing watches the "
@@ -188,7 +191,8 @@ static void check_daemons(struct check *check)
 				  daemon_name[i], error);
 			check_remedy(check,
 				     "Read /var/log/vxha/%s.log. vxconfigd -k replaces a hung "
-				     "vxconfigd; with a hung vxiod or vxclustd, fence this node.",
+				     "vxconfigd; with a hung vxiod or vxclustd, fence this node. "
+				     "Its services then restart elsewhere.",
 				     daemon_name[i]);
 		} else if (!fact_flag(daemon, "running")) {
 			check_names_add(&stopped, daemon_name[i]);
@@ -213,6 +217,9 @@ static void check_membership(struct check *check)
 	size_t members = fact_count(vxclustd, "members");
 	size_t nodes = fact_count(check->corosync, "nodes");
 
+	FACT_FOR_EACH (node, fact_get(check->facts, "management"), "nodes") {
+		nodes -= nodes > 0 && fact_flag(node, "votes_only");
+	}
 	if (fact_is(vxclustd, "state", "")) {
 		return; /* cluster.daemons says why */
 	}
@@ -247,8 +254,25 @@ bool check_is_standalone(const struct check *check)
 	       (fact_is(corosync, "state", "stopped") || fact_is(corosync, "state", "missing"));
 }
 
+bool check_only_votes(const struct check *check)
+{
+	const struct json_object *management = fact_get(check->facts, "management");
+
+	return fact_flag(check_managed_node(management, fact_text(management, "node")),
+			 "votes_only") &&
+	       !fact_flag(fact_get(check->facts, "vxiod"), "running") &&
+	       !fact_flag(check->vxclustd, "running");
+}
+
 void check_node(struct check *check)
 {
+	if (check_only_votes(check)) {
+		check_service(check, check->corosync, "cluster.corosync", "Corosync");
+		check_service(check, check->pacemaker, "cluster.pacemaker", "Pacemaker");
+		check_add(check, CHECK_OK, "cluster.member",
+			  "This node only votes, so it needs no disks and no daemons.");
+		return;
+	}
 	check_kernel(check);
 	check_block_driver(check);
 	check_conf(check);

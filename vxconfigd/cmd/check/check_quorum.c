@@ -18,11 +18,13 @@ static void check_corosync_basics(struct check *check)
 		check_add(check, CHECK_ERROR, "quorum.config",
 			  "The cluster needs a name of 1 to %d bytes for the labels of its disks.",
 			  VX_CLUSTERNAME_MAX);
-		check_remedy(check, "Set totem.cluster_name in corosync.conf.");
+		check_remedy(check, "Set totem.cluster_name in corosync.conf. That needs a restart "
+				    "of the cluster, with all services.");
 	}
 	if (!fact_flag(corosync, "votequorum")) {
 		check_add(check, CHECK_ERROR, "quorum.config", "Corosync has no quorum provider.");
-		check_remedy(check, "Set quorum.provider to corosync_votequorum in corosync.conf.");
+		check_remedy(check, "Set quorum.provider to corosync_votequorum in corosync.conf. "
+				    "That needs a restart of the cluster, with all services.");
 	}
 	if (nodes == 0 || nodes > VX_NODES_MAX) {
 		check_add(check, CHECK_ERROR, "quorum.config",

@@ -74,7 +74,8 @@ static void check_clones(struct check *check)
 		if (vxclust && !fact_flag(resource, "cloned")) {
 			check_add(check, CHECK_ERROR, "resources.config",
 				  "%s is not a clone, so only one node becomes a member.", id);
-			check_remedy(check, "Clone it, with interleave=true.");
+			check_remedy(check, "Clone it, with interleave=true. That can restart the "
+					    "services that depend on it.");
 		} else if (fact_flag(resource, "cloned") && !fact_flag(resource, "interleave")) {
 			check_add(
 				check, CHECK_WARNING, "resources.config",
@@ -146,6 +147,8 @@ void check_resources(struct check *check)
 		return;
 	}
 	check_clones(check);
+	check_parameters(check);
+	check_constraints(check);
 	if (fact_count(check->pacemaker, "resources") == 0 ||
 	    !check_needs_corosync(check, "resources.timeouts")) {
 		return;

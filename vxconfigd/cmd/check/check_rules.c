@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits.h"
 #include "base/text.h"
 
 #define CHECK_TEXT_SIZE 1024
@@ -58,6 +59,31 @@ void check_remedy(struct check *check, const char *format, ...)
 	va_start(arguments, format);
 	finding_set(fact_item(check->report, "findings", count - 1), "remedy", format, arguments);
 	va_end(arguments);
+}
+
+void check_commands(struct check *check, const struct json_object *object)
+{
+	static const char *const tools[] = { "pcs", "crmsh" };
+	struct json_object *finding =
+		fact_item(check->report, "findings", fact_count(check->report, "findings") - 1);
+	char plain[CHECK_TEXT_SIZE];
+
+	for (size_t i = 0; i < VX_COUNT_OF(tools); i++) {
+		for (size_t k = 0; fact_word(object, tools[i], k) != NULL; k++) {
+			text_escape(fact_word(object, tools[i], k), plain, sizeof(plain));
+			fact_add_word(finding, tools[i], plain);
+		}
+	}
+}
+
+const struct json_object *check_managed_node(const struct json_object *management, const char *name)
+{
+	FACT_FOR_EACH (node, management, "nodes") {
+		if (fact_is(node, "name", name)) {
+			return node;
+		}
+	}
+	return NULL;
 }
 
 void check_else_ok(struct check *check, const char *id, const char *format, ...)
@@ -141,7 +167,9 @@ struct json_object *check_judge(const struct json_object *facts)
 		return check.report;
 	}
 	check_node(&check);
-	check_disks(&check);
+	if (!check_only_votes(&check)) {
+		check_disks(&check);
+	}
 	if (!check_is_standalone(&check)) {
 		check_quorum(&check);
 		check_fencing(&check);

@@ -12,7 +12,7 @@
 
 #include "base/facts.h"
 
-/* Returns findings[id, status, text, remedy], which the caller frees. */
+/* Returns findings[id, status, text, remedy, pcs[], crmsh[]], which the caller frees. */
 struct json_object *check_judge(const struct json_object *facts);
 
 /*
@@ -20,6 +20,10 @@ struct json_object *check_judge(const struct json_object *facts);
  * pacemaker{configured, fencing_enabled}.
  */
 struct json_object *check_judge_settings(const struct json_object *facts);
+
+/* Returns the item of the section "management" for that node, or NULL. */
+const struct json_object *check_managed_node(const struct json_object *management,
+					     const char *name);
 
 /* ---- for the rules ---- */
 
@@ -36,6 +40,8 @@ __attribute__((format(printf, 4, 5))) void check_add(struct check *check, enum c
 						     const char *id, const char *format, ...);
 __attribute__((format(printf, 2, 3))) void check_remedy(struct check *check, const char *format,
 							...);
+/* Gives the last finding the commands pcs[] and crmsh[] of that object. */
+void check_commands(struct check *check, const struct json_object *object);
 /* Adds an ok finding, unless the report has a finding with this id already. */
 __attribute__((format(printf, 3, 4))) void check_else_ok(struct check *check, const char *id,
 							 const char *format, ...);
@@ -62,6 +68,9 @@ int64_t check_watchdog_wait_s(const struct check *check);
 /* Returns true if vxiod runs on a machine that belongs to no cluster. */
 bool check_is_standalone(const struct check *check);
 
+/* R51: returns true if Pacemaker keeps vxclust off this node, and no daemon of vxha runs here. */
+bool check_only_votes(const struct check *check);
+
 /* Adds an error and returns false if no daemon would start with vxha.conf. */
 bool check_conf_parses(struct check *check);
 void check_fencing_enabled(struct check *check);
@@ -73,6 +82,8 @@ void check_quorum(struct check *check);
 void check_fencing(struct check *check);
 void check_sbd(struct check *check);
 void check_resources(struct check *check);
+void check_parameters(struct check *check);
+void check_constraints(struct check *check);
 void check_versions(struct check *check);
 
 #endif

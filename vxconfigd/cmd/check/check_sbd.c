@@ -55,8 +55,8 @@ static void check_sbd_daemon(struct check *check)
 		check_add(check, CHECK_ERROR, "sbd.daemon",
 			  "Pacemaker fences by sbd, but sbd is not running on this node. The other "
 			  "nodes would take it for fenced while it still writes.");
-		check_remedy(check,
-			     "Run systemctl enable sbd, and restart the cluster on this node.");
+		check_remedy(check, "Run systemctl enable sbd, and restart the cluster on this "
+				    "node. That moves or stops the node's services.");
 	} else {
 		check_add(check, CHECK_SKIPPED, "sbd.daemon", "sbd starts only with Corosync.");
 		check_remedy(check, "See the finding cluster.corosync.");
@@ -105,7 +105,9 @@ static void check_sbd_disks(struct check *check)
 		check_add(
 			check, CHECK_ERROR, "sbd.disks",
 			"Pacemaker fences through an sbd disk, but sbd on this node watches none.");
-		check_remedy(check, "Set SBD_DEVICE in %s, and restart the cluster on this node.",
+		check_remedy(check,
+			     "Set SBD_DEVICE in %s, and restart the cluster on this node. That "
+			     "moves or stops the node's services.",
 			     fact_text(check->sbd, "file"));
 	} else if (count > 0) {
 		check_else_ok(check, "sbd.disks", "Every sbd disk (%zu) can be read.", count);
@@ -127,8 +129,8 @@ static void check_msgwait(struct check *check, const struct json_object *disk)
 			  "%" PRId64 " s. A node may count as fenced before it is reset.",
 			  fact_text(disk, "path"), msgwait_s, watchdog_s);
 		check_remedy(check,
-			     "Stop the cluster and run sbd -d %s -1 %" PRId64 " -4 %" PRId64
-			     " create.",
+			     "Stop the cluster, with all services, and run sbd -d %s -1 %" PRId64
+			     " -4 %" PRId64 " create.",
 			     fact_text(disk, "path"), watchdog_s, 2 * watchdog_s);
 	}
 	FACT_FOR_EACH (device, check->pacemaker, "fence_devices") {
@@ -246,8 +248,9 @@ void check_sbd(struct check *check)
 	if (!fact_flag(check->sbd, "configured")) {
 		check_add(check, CHECK_ERROR, "sbd", "sbd has no configuration (%s: %s).",
 			  fact_text(check->sbd, "file"), fact_text(check->sbd, "file_error"));
-		check_remedy(check, "Install sbd, and run pcs stonith sbd enable or crm cluster "
-				    "init sbd.");
+		check_remedy(check,
+			     "Install sbd, and run pcs stonith sbd enable or crm cluster init sbd. "
+			     "That needs a restart of the cluster, with all services.");
 		return;
 	}
 	check_watchdog(check);

@@ -24,8 +24,8 @@ static void check_programs(struct check *check)
 	if (replaced.count > 0) {
 		check_add(check, CHECK_WARNING, "versions.daemons",
 			  "Another build than the installed one is running: %s.", replaced.text);
-		check_remedy(check,
-			     "Put this node in standby and bring it back, one node at a time.");
+		check_remedy(check, "Put this node in standby and bring it back, one node at a "
+				    "time. The standby moves or stops the node's services.");
 	}
 	if (any) {
 		check_else_ok(check, "versions.daemons", "The daemons run the installed programs.");
@@ -57,7 +57,8 @@ static void check_protocol(struct check *check)
 			  "The cluster runs protocol %" PRId64 " instead of %d, because an older "
 			  "vxclustd runs on %s.",
 			  protocol, VX_PROTOCOL_MAX, older.text);
-		check_remedy(check, "Upgrade and restart those nodes, then run vxdctl upgrade.");
+		check_remedy(check, "Upgrade and restart those nodes, then run vxdctl upgrade. "
+				    "That moves or stops their services.");
 	} else if (protocol < VX_PROTOCOL_MAX) {
 		check_add(check, CHECK_WARNING, "versions.protocol",
 			  "The cluster runs protocol %" PRId64 ", although all members support %d.",

@@ -186,13 +186,17 @@ static void print_cluster(const struct metrics *metrics)
 static void print_gauge(const struct metrics *metrics, const struct gauge *gauge)
 {
 	bool standalone = fact_is(fact_get(metrics->model, "cluster"), "state", "none");
+	bool votes_only = fact_flag(fact_get(metrics->model, "cluster"), "votes_only");
 
 	print_head(metrics->out, gauge->name, "gauge", gauge->help);
 	FACT_FOR_EACH (item, metrics->model, gauge->list) {
 		struct labels labels = item_labels(metrics, gauge->list, item);
 
-		if (standalone && strcmp(gauge->list, "daemons") == 0 &&
-		    fact_is(item, "name", "vxclustd")) {
+		/* What is absent on purpose must raise no alert. */
+		if (fact_flag(item, "votes_only") ||
+		    (strcmp(gauge->list, "daemons") == 0 &&
+		     ((standalone && fact_is(item, "name", "vxclustd")) ||
+		      (votes_only && fact_is(item, "state", "stopped"))))) {
 			continue;
 		}
 		print_sample(metrics->out, gauge->name, &labels,

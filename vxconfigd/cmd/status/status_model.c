@@ -5,6 +5,7 @@
 #include <errno.h>
 
 #include "base/errors.h"
+#include "vxconfigd/cmd/check/check_rules.h"
 #include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/print_links.h"
 #include "vxconfigd/cmd/print/print_task.h"
@@ -91,6 +92,27 @@ static void add_conf(struct json_object *model, const struct status_conf *state)
 	json_add_text(conf, "error", state->error);
 }
 
+/* R51: a node that is out of Corosync does not vote, whatever it is meant for. */
+static bool node_only_votes(const struct status_replies *replies, const char *name)
+{
+	const struct json_object *node = check_managed_node(replies->management, name);
+
+	return fact_flag(node, "votes_only") && fact_flag(node, "votes");
+}
+
+static void add_management(struct json_object *model, const struct json_object *management)
+{
+	struct json_object *list = json_list(model, "unmanaged");
+
+	FACT_FOR_EACH (resource, management, "unmanaged") {
+		struct json_object *item = json_entry(list);
+
+		json_add_text(item, "name", fact_text(resource, "id"));
+		json_add_text(item, "option", fact_text(resource, "option"));
+		json_add_text(item, "holder", fact_text(resource, "holder"));
+	}
+}
+
 static void add_cluster(struct json_object *model, const struct status_replies *replies)
 {
 	static const Vx__AdmState absent = VX__ADM_STATE__INIT;
@@ -98,11 +120,16 @@ static void add_cluster(struct json_object *model, const struct status_replies *
 	struct json_object *cluster = json_add_object(model, "cluster");
 	bool is_out = state->state == VX__NODE_STATE__NODE_OUT;
 	bool frozen = state->state == VX__NODE_STATE__NODE_MEMBER && !state->view_open;
+	bool votes_only = replies->error[STATUS_CLUSTD] == -VX_E_NODAEMON &&
+			  node_only_votes(replies, fact_text(replies->management, "node"));
 
 	json_add_text(cluster, "name", state->view != NULL ? state->view->cluster : "");
 	json_add_text(cluster, "state", membership(replies));
 	json_add_text(cluster, "reason", is_out ? state->reason : "");
-	json_add_bool(cluster, "quorate", state->quorate);
+	json_add_bool(cluster, "quorate",
+		      votes_only ? fact_flag(replies->management, "quorate") : state->quorate);
+	json_add_bool(cluster, "votes_only", votes_only);
+	json_add_bool(cluster, "maintenance", fact_flag(replies->management, "maintenance"));
 	json_add_text(cluster, "fencing", fencing_state(replies));
 	json_add_bool(cluster, "managed", replies->conf.is_managed);
 	json_add_text(cluster, "master", master_name(state));
@@ -146,6 +173,10 @@ static void add_nodes(struct json_object *model, const struct status_replies *re
 		json_add_text(node, "state", member ? "member" : "out");
 		json_add_text(node, "role", node_role(info));
 		json_add_bool(node, "local", info->nodeid == state->self);
+		json_add_bool(node, "votes_only", !member && node_only_votes(replies, info->name));
+		json_add_bool(node, "maintenance",
+			      fact_flag(check_managed_node(replies->management, info->name),
+					"maintenance"));
 		json_add_bool(node, "silent",
 			      member && node_is_silent(replies->storage, info->nodeid));
 		for (size_t k = 0;
@@ -227,6 +258,7 @@ struct json_object *status_model(const struct status_replies *replies)
 	add_conf(model, &replies->conf);
 	add_cluster(model, replies);
 	add_nodes(model, replies);
+	add_management(model, replies->management);
 	status_add_storage(model, replies);
 	json_list(model, "data_links");
 	print_links_add(model, replies->io != NULL ? replies->io->links : NULL);

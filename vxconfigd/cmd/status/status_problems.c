@@ -96,7 +96,10 @@ static void judge_daemon(struct judge *judge, const struct json_object *daemon)
 		problem(judge, configd ? UNKNOWN : CRITICAL, "daemon.hung", daemon,
 			"%s does not answer%s.", name,
 			configd ? ", so the state of the volumes is not known" : "");
-		remedy(judge, configd ? "vxconfigd -k" : "From another node: pcs stonith fence %s",
+		remedy(judge,
+		       configd ? "vxconfigd -k"
+			       : "From another node: pcs stonith fence %s; its services then "
+				 "restart elsewhere",
 		       fact_text(judge->model, "node"));
 	} else if (fact_is(daemon, "state", "failed")) {
 		problem(judge, UNKNOWN, "daemon.failed", daemon, "%s cannot be asked: %s.", name,
@@ -107,14 +110,16 @@ static void judge_daemon(struct judge *judge, const struct json_object *daemon)
 			"%s is not running, so %s.", name,
 			configd ? "the state of the volumes is not known"
 				: "this node has no volumes");
-		remedy(judge,
-		       configd ? "vxconfigd" : "pcs resource cleanup, or systemctl restart vxha");
+		remedy(judge, configd ? "vxconfigd"
+				      : "pcs resource cleanup, or systemctl restart vxha; either "
+					"restarts the services on the volumes");
 	}
 }
 
 /* Returns false if there is nothing more to judge. */
 static bool judge_daemons(struct judge *judge)
 {
+	const struct json_object *cluster = fact_get(judge->model, "cluster");
 	size_t stopped = 0, denied = 0;
 
 	FACT_FOR_EACH (daemon, judge->model, "daemons") {
@@ -127,9 +132,12 @@ static bool judge_daemons(struct judge *judge)
 		remedy(judge, "sudo vxstatus, or usermod -aG vxha USER");
 		return false;
 	}
+	if (stopped == STATUS_DAEMON_COUNT && fact_flag(cluster, "votes_only")) {
+		return true;
+	}
 	if (stopped == STATUS_DAEMON_COUNT) {
 		problem(judge, UNKNOWN, "daemon.none", NULL, "vxha is not running on this node.");
-		remedy(judge, fact_is(fact_get(judge->model, "cluster"), "state", "none")
+		remedy(judge, fact_is(cluster, "state", "none")
 				      ? "systemctl start vxha, or set up a cluster"
 				      : START_NODE);
 		return false;
@@ -176,16 +184,19 @@ static void judge_cluster(struct judge *judge)
 		fact_text(cluster, fact_is(cluster, "state", "out") ? "reason" : "waits_for");
 	const char *colon = why[0] != '\0' ? ": " : "";
 
-	if (fact_is(cluster, "state", "none") || fact_is(cluster, "state", "unknown")) {
+	if (fact_is(cluster, "state", "none") || fact_is(cluster, "state", "unknown") ||
+	    (fact_flag(cluster, "votes_only") && fact_flag(cluster, "quorate"))) {
 		return;
 	}
-	if (fact_is(cluster, "state", "out")) {
+	if (fact_is(cluster, "state", "out") && !fact_flag(cluster, "votes_only")) {
 		problem(judge, CRITICAL, "cluster.out", NULL,
 			"This node is not in the cluster%s%s.", colon, why);
 		remedy(judge, "pcs cluster start; pcs node unstandby; pcs resource cleanup");
 	} else if (!fact_flag(cluster, "quorate")) {
-		problem(judge, CRITICAL, "cluster.quorum", NULL,
-			"The cluster has no quorum, so I/O to shared volumes waits.");
+		problem(judge, CRITICAL, "cluster.quorum", NULL, "%s",
+			fact_flag(cluster, "votes_only")
+				? "This node only votes, and has no quorum."
+				: "The cluster has no quorum, so I/O to shared volumes waits.");
 		remedy(judge,
 		       "Start the missing nodes, or repair the network: corosync-quorumtool");
 	} else if (!fact_is(cluster, "state", "member")) {
@@ -236,7 +247,8 @@ static void judge_node(struct judge *judge, const struct json_object *node)
 {
 	const char *name = fact_text(node, "name");
 
-	if (fact_is(node, "state", "out") && !fact_flag(node, "local")) {
+	if (fact_is(node, "state", "out") && !fact_flag(node, "local") &&
+	    !fact_flag(node, "votes_only")) {
 		problem(judge, WARNING, "node.out", node, "Node %s is not in the cluster.", name);
 		remedy(judge, "On %s: " START_NODE " %s", name, name);
 	} else if (fact_flag(node, "silent")) {
@@ -249,6 +261,50 @@ static void judge_node(struct judge *judge, const struct json_object *node)
 		remedy(judge,
 		       "Leave %s running until it is out; to end a standby: pcs node unstandby %s",
 		       name, name);
+	}
+}
+
+static void judge_unmanaged(struct judge *judge, const struct json_object *resource)
+{
+	const char *option = fact_text(resource, "option"), *holder = fact_text(resource, "holder");
+
+	problem(judge, WARNING, "resource.unmanaged", resource,
+		"Resource %s is %s, so Pacemaker does not recover it.", fact_text(resource, "name"),
+		fact_is(resource, "option", "maintenance") ? "in maintenance mode" : "unmanaged");
+	if (holder[0] == '\0') {
+		remedy(judge, "Afterwards: crm_attribute --type rsc_defaults --name %s --delete",
+		       option);
+	} else {
+		remedy(judge,
+		       "Afterwards: crm_resource --resource %s --meta --set-parameter %s "
+		       "--parameter-value %s",
+		       holder, option,
+		       fact_is(resource, "option", "maintenance") ? "false" : "true");
+	}
+}
+
+static void judge_management(struct judge *judge)
+{
+	if (fact_flag(fact_get(judge->model, "cluster"), "maintenance")) {
+		problem(judge, WARNING, "cluster.maintenance", NULL,
+			"The cluster is in maintenance mode, so Pacemaker recovers no resource.");
+		remedy(judge, "Afterwards: pcs property set maintenance-mode=false, or crm "
+			      "maintenance off");
+	}
+	FACT_FOR_EACH (node, judge->model, "nodes") {
+		const char *name = fact_text(node, "name");
+
+		if (fact_flag(node, "maintenance")) {
+			problem(judge, WARNING, "node.maintenance", node,
+				"Node %s is in maintenance mode, so Pacemaker recovers no resource "
+				"there.",
+				name);
+			remedy(judge, "Afterwards: pcs node unmaintenance %s, or crm node ready %s",
+			       name, name);
+		}
+	}
+	FACT_FOR_EACH (resource, judge->model, "unmanaged") {
+		judge_unmanaged(judge, resource);
 	}
 }
 
@@ -924,6 +980,7 @@ void status_add_problems(struct json_object *model)
 		}
 	}
 	judge_settings(&judge);
+	judge_management(&judge);
 	for (enum severity severity = 0; severity < SEVERITY_COUNT; severity++) {
 		const char *word = severity_word[severity];
 

@@ -56,7 +56,9 @@ static void print_headline(const struct json_object *model, FILE *out)
 	FACT_FOR_EACH (volume, model, "volumes") {
 		volumes += is_top_volume(volume);
 	}
-	fputs(": ", out);
+	fputs(fact_flag(fact_get(model, "cluster"), "votes_only") ? ": this node only votes; "
+								  : ": ",
+	      out);
 	if (fact_count(model, "nodes") > 0) {
 		fprintf(out, "%zu node%s, ", fact_count(model, "nodes"),
 			plural(fact_count(model, "nodes")));
@@ -127,7 +129,8 @@ static void size_cell(struct table *table, const struct json_object *item, const
 static void node_cells(struct table *table, const struct json_object *node)
 {
 	text_cell(table, node, "name");
-	text_cell(table, node, "state");
+	table_cell(table, "%s",
+		   fact_flag(node, "votes_only") ? "votes only" : fact_text(node, "state"));
 	table_cell(table, "%s%s", fact_is(node, "role", "none") ? "-" : fact_text(node, "role"),
 		   fact_flag(node, "local") ? " (this node)" : "");
 }

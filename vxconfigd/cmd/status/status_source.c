@@ -7,6 +7,8 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include <json-c/json_object.h>
+
 #include "base/conf/conf.h"
 #include "base/device/disk_paths.h"
 #include "base/errors.h"
@@ -14,6 +16,8 @@
 #include "base/ipc/ipc_utility.h"
 #include "base/paths.h"
 #include "base/proto.h"
+#include "base/timeouts.h"
+#include "vxconfigd/cmd/check/check_gather.h"
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/output.h"
 
@@ -33,6 +37,8 @@ struct status_source {
 	struct status_replies replies;
 	char *digest; /* of the last brief replies */
 	size_t digest_size;
+	struct json_object *management;
+	uint64_t management_ms, management_view; /* when it was read */
 };
 
 const char *status_daemon_name(enum status_daemon daemon)
@@ -63,6 +69,7 @@ void status_source_free(struct status_source *source)
 		source_disconnect(source, daemon);
 		proto_free(source->answer[daemon]);
 	}
+	json_object_put(source->management);
 	free(source->digest);
 	free(source);
 }
@@ -225,17 +232,39 @@ static void read_conf(struct status_conf *out)
 	}
 }
 
+/* vxnotify asks after each change of a volume, and must not wait for Pacemaker each time. */
+static void ask_pacemaker(struct status_source *source, enum status_depth depth)
+{
+	const struct status_replies *replies = &source->replies;
+	const uint64_t view = replies->cluster != NULL ? replies->cluster->seqnum : 0;
+
+	if (depth == STATUS_RECORDS && source->management != NULL &&
+	    view == source->management_view &&
+	    clock_ms() - source->management_ms < VX_NOTIFY_REFRESH_MS) {
+		return;
+	}
+	json_object_put(source->management);
+	source->management = NULL;
+	if (replies->conf.is_managed || (replies->has_corosync_conf && replies->cluster == NULL)) {
+		source->management = check_gather_management(2 * source->answer_ms / 1000);
+	}
+	source->management_ms = clock_ms();
+	source->management_view = view;
+	source->replies.management = source->management;
+}
+
 const struct status_replies *status_source_ask(struct status_source *source,
 					       enum status_depth depth)
 {
 	ask_configd(source, depth);
 	ask_iod(source, depth);
 	ask_clustd(source);
-	if (depth != STATUS_BRIEF) {
-		read_conf(&source->replies.conf);
-	}
 	source->replies.has_corosync_conf = access(PATH_COROSYNC_CONF, F_OK) == 0;
 	source->replies.time_ms = clock_wall_ms();
+	if (depth != STATUS_BRIEF) {
+		read_conf(&source->replies.conf);
+		ask_pacemaker(source, depth);
+	}
 	return &source->replies;
 }
 

@@ -10,6 +10,8 @@
 #include "base/limits.h"
 #include "vxha.pb-c.h"
 
+struct json_object;
+
 enum status_daemon { STATUS_CLUSTD, STATUS_CONFIGD, STATUS_IOD, STATUS_DAEMON_COUNT };
 
 enum status_depth {
@@ -37,6 +39,7 @@ struct status_replies {
 	const Vx__AdmState *cluster;
 	const Vx__Reply *storage;
 	const Vx__IodReport *io;
+	const struct json_object *management; /* of `vxclustadm settings`; may be NULL */
 };
 
 struct status_source;
