@@ -103,7 +103,7 @@ check "the text says so too" output_has '^Node a is fit: 0 errors' on a vxdctl c
 check_is "the checks changed nothing" "$before" "$(state)"
 
 echo "# what Pacemaker does"
-check "vxiod of b dies" lab kill b vxiod
+inject "vxiod of b dies" lab kill b vxiod
 wait_for 60 "crm_mon names it as the cause" output_has "vxclust .* on b returned .*vxiod" on a crm_mon -1
 wait_for 90 "b is a member again" settled 2 a b
 wait_for 60 "... and the failure is still shown" output_has "vxclust .* on b returned .*vxiod" \
