@@ -24,7 +24,7 @@ fault leaves-at-once 8 'stopnode waits and names process $pid' \
 	use first leaves-at-once
 
 broken wrong-process-named vxiod \
-	volio/volume/opens.c '(int)entry->pid, entry->command,' '(int)getpid(), entry->command,'
+	volio/volume/opens.c '(int)entry->pid, opens_command(' '(int)getpid(), opens_command('
 fault wrong-process-named 8 'stopnode waits and names process $pid' \
 	use first wrong-process-named
 
