@@ -111,7 +111,7 @@ static void file_damage(const char *path, size_t least, enum outcome (*use)(void
 	for (size_t i = 0; i < damages && i < DAMAGES_MAX; i++) {
 		const size_t at = damages <= DAMAGES_MAX ? i : (size_t)rand_r(&seed) % damages;
 		uint8_t *byte = (uint8_t *)bytes.data + (at < bits ? at / 8 : 0);
-		const uint8_t mask = at < bits ? (uint8_t)(1U << at % 8) : 0;
+		const uint8_t mask = (uint8_t)(at < bits ? 1U << at % 8 : 0);
 
 		*byte ^= mask;
 		bytes_store(path, bytes.data, at < bits ? bytes.length : least + at - bits);
