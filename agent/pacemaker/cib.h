@@ -17,10 +17,13 @@
 	"/cib/configuration/nodes/node[not(@type='remote')] | /cib/configuration/crm_config" \
 	"//nvpair[contains(@name,'stonith-') or contains(@name,'fencing-')]"
 
-/* The same for cib_stops_without_quorum(), with the node's name twice. The node itself keeps the result from being empty. */
+/* The same for cib_stops_without_quorum(), with the node's name twice. The node itself keeps the
+ * result from being empty. */
 #define CIB_STOPS_XPATH \
-	"/cib/configuration/crm_config//nvpair[@name='no-quorum-policy'] | /cib/configuration/nodes/node[@uname='%s']" \
-	" | /cib/status/node_state[@uname='%s']//lrm_rsc_op[@operation='stop' and @op-status='-1']"
+	"/cib/configuration/crm_config//nvpair[@name='no-quorum-policy'] | " \
+	"/cib/configuration/nodes/node[@uname='%s']" \
+	" | /cib/status/node_state[@uname='%s']//lrm_rsc_op[@operation='stop' and " \
+	"@op-status='-1']"
 
 struct cib_node {
 	uint32_t nodeid;

@@ -250,7 +250,7 @@ static const char *opens_heir(const struct open_entry *entry)
 
 const char *opens_command(const struct open_entry *entry, char *buffer)
 {
-	if (entry->pid == 0 || opens_heir(entry)[0] != '\0') {
+	if (entry->pid == 0 || entry->how == opens_block || opens_heir(entry)[0] != '\0') {
 		return entry->command;
 	}
 	users_command(entry->pid, buffer, USERS_WHO_MAX);
