@@ -526,6 +526,7 @@
 	X(V221_DIFFERS, "the same while the mirrors of their origin are known to differ") \
 	X(V176_GENERATION, "a verification begins a generation for its checksums") \
 	X(V176_WRITE, "a checksum counts only while the maps show no write since") \
+	X(D39_ERASE, "a disk that a group takes back loses the other side's copy") \
 	X(D39_FREE, "a group takes back a disk that the other side of a fork has removed") \
 	X(T22_FREE, "a disk without a group has no lock that could stop an import") \
 	X(D48_RETRY, "the master tries again to enable a group whose disks refused writes") \

@@ -164,6 +164,7 @@ enum disk_relabel_kind {
 struct disk_relabel {
 	enum disk_relabel_kind kind;
 	char from_dgid[DISK_ID_SIZE]; /* TAKE: a label of this group passes on, with the history of label (D50) */
+	bool erases_copy; /* TAKE: a disk that is in no group first loses its configuration copy (D39) */
 	struct disk_label label; /* diskid: which; RELEASE, CLEAR, STAMP: of this dgid, by this cluster and host */
 };
 

@@ -35,6 +35,7 @@ struct label_write {
 	enum disk_relabel_kind kind;
 	struct disk_label label; /* wanted ownership; in the end what is there */
 	char from_dgid[DISK_ID_SIZE];
+	bool erases_copy;
 	bool is_in_group; /* its label names the group already */
 	bool is_stored, is_refused;
 	int error;
@@ -264,6 +265,14 @@ static int owner_store(struct label_write *write, struct disk_io *io, struct dis
 	return rc;
 }
 
+/* D39: the copy is of the other side, and could pass for a newer one of this side. */
+static int owner_erase_copy(struct disk_io *io, const struct private_layout *layout, uint8_t *blocks)
+{
+	memset(blocks, 0, (size_t)2 * VX_BLOCK);
+	return disk_io_write(io, layout->header_block, 2, blocks)
+		       ?: disk_io_write_flushed(io, layout->claim_block, 2, blocks);
+}
+
 /* Takes the wanted owner into the label that is there. */
 static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *data)
 {
@@ -324,9 +333,12 @@ static int owner_run(struct label_write *write, struct disk_io *io, uint8_t *dat
 	} else if (label.dgid[0] != '\0' && strcmp(label.dgid, wanted->dgid) != 0) {
 		return write_fail(write, -VX_E_OWNER, "appears to be owned by disk group %s", label.group);
 	} else {
+		if (write->erases_copy && label.dgid[0] == '\0') {
+			rc = owner_erase_copy(io, &label.layout, data + (size_t)LABEL_BLOCKS * VX_BLOCK);
+		}
 		owner_take(wanted, &label);
 		label_resize(&label, wanted->pub_len, io->len);
-		rc = owner_store(write, io, &label, &turn, data);
+		rc = rc ?: owner_store(write, io, &label, &turn, data);
 		if (write->from_dgid[0] != '\0') {
 			FAULT(M1_LABEL);
 		}
@@ -488,6 +500,7 @@ static void write_owner(struct disk_set *set, struct label_batch *batch,
 
 	write->kind = relabel->kind;
 	memcpy(write->from_dgid, relabel->from_dgid, sizeof(write->from_dgid));
+	write->erases_copy = relabel->erases_copy;
 	write->label = *label;
 	write->is_in_group = disk != NULL && strcmp(disk->label.dgid, label->dgid) == 0;
 	if (disk == NULL) {

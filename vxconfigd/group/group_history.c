@@ -191,6 +191,10 @@ void group_history_label(struct group_labels *labels, const Vx__Config *config)
 		if (disk->label.history != id) {
 			/* Having missed a forced import, the label may name the former owner. */
 			group_labels_own(labels, config, dm);
+			if (disk->label.dgid[0] == '\0') {
+				labels->relabel[labels->count - 1].erases_copy =
+					!LIFE_MUTANT(D39_ERASE);
+			}
 			history_add_label(labels, config, diskid);
 			lacks_id = true;
 		} else if (disk_is_writable(labels->configd->disks, diskid)) {

@@ -10,8 +10,10 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "vxconfigd/disk/disk_history.h"
+#include "vxconfigd/format/history.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/group_lease.h"
+#include "vxconfigd/metadata/record/record.h"
 
 struct shelf_item {
 	TAILQ_ENTRY(shelf_item) next;
@@ -114,6 +116,16 @@ static void shelf_disks_add(struct shelf_disks *disks, const char *diskid, const
 	disks->disk[disks->count++] = (struct copies_disk){ .diskid = diskid, .path = path };
 }
 
+/* D39: the copy on such a disk is erased when the group takes it back, so none is written before. */
+static bool disk_awaits_return(struct configd *configd, const char *dgid, const struct disk *disk)
+{
+	const struct group *group = disk->label.dgid[0] == '\0' ? group_find(configd, dgid) : NULL;
+
+	return group != NULL && group->config != NULL &&
+	       config_dm_disk(group->config, disk->label.diskid) != NULL &&
+	       history_has_left_out(group->config->dg->history, disk->label.diskid);
+}
+
 static void shelf_disks_of_config(struct shelf *shelf, const Vx__Config *config,
 				  struct shelf_disks *disks)
 {
@@ -122,7 +134,9 @@ static void shelf_disks_of_config(struct shelf *shelf, const Vx__Config *config,
 		const struct disk *disk = disk_by_id(shelf->configd->disks, dm->diskid);
 
 		if (dm->nconfig) {
-			shelf_disks_add(disks, dm->diskid, disk != NULL ? disk->path : NULL);
+			const bool is_there = disk != NULL && !disk_awaits_return(shelf->configd, config->dg->dgid, disk);
+
+			shelf_disks_add(disks, dm->diskid, is_there ? disk->path : NULL);
 		}
 	}
 }
