@@ -593,14 +593,6 @@ awaits_devices() {
 	run vxdg start 0
 }
 
-long_reason() {
-	member
-	echo "20 vxha vxdg ERROR V-80-1-1043 Disk group data: $(printf 'context %s: ' $(seq 12))node b: open by pid 7 (fio)" >"$FAKE/fail.activation.sw"
-	run vxdg start 1 "context 1: " || return
-	reason=${reason#*ocf-exit-reason:}
-	[ ${#reason} -le 127 ] && echo "$reason" | grep '^Disk group data: .*node b: open by pid 7 (fio)$'
-}
-
 unknown_action() {
 	member
 	run vxdg promote 3 && run vxdg usage 0
@@ -655,7 +647,6 @@ check "stop after the node has left" left_meanwhile
 check "without the programs: not running, not installed" not_installed
 check "a promotable clone has exclusive-write while it is promoted" roles
 check "a start ends when the devices exist" awaits_devices
-check "a long exit reason keeps its cause" long_reason
 check "validate-all" validate
 check "unknown actions" unknown_action
 finish

@@ -52,7 +52,7 @@ holds() {	# holds NODE FILE: a process on NODE has the volume open; its pid is i
 }
 
 waits_open() {	# waits_open FILE COUNT: so many lines say who has the volume open
-	[ "$(grep -c "^	$GROUP/$VOLUME: open by pid [0-9]* (sh) since [0-9]* s$" "$1")" -ge "$2" ]
+	[ "$(grep -c "^	$GROUP/$VOLUME: open by pid [0-9]* (sleep) since [0-9]* s$" "$1")" -ge "$2" ]
 }
 
 refused_with() {	# refused_with NODE TEXT: a change that is typed there
