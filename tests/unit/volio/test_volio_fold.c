@@ -88,7 +88,7 @@ static uint32_t world_recovery(struct world *world, uint64_t *out_map)
 {
 	uint64_t sequence;
 
-	bits_put_all(out_map, REGIONS, false);
+	out_map[0] = out_map[1] = 0;
 	drl_disk_read_recovery(&world->shell, out_map, &sequence);
 	return bits_count(out_map, REGIONS);
 }
