@@ -518,10 +518,11 @@ void io_range_leave(struct vio *vio, struct range_lock *lock)
 void io_window_check(struct vio *vio)
 {
 	struct lane_call *call = vio->window_call;
+	const bool is_withheld = (distrust_plexes(vio) & 1) != 0 && !LIFE_MUTANT(V212_WINDOW);
 
-	if (call != NULL && vio->window.held && ((distrust_plexes(vio) & 1) == 0 || LIFE_MUTANT(V212_WINDOW))) {
+	if (call != NULL && vio->window.held && (!is_withheld || vio->dead != 0)) {
 		vio->window_call = NULL;
-		lane_call_end(call, 0);
+		lane_call_end(call, is_withheld ? -ECANCELED : 0);
 	}
 }
 
@@ -719,6 +720,7 @@ void io_fail_waiting(struct vio *vio)
 		}
 	}
 	io_fail_parked(vio, vio->dead);
+	io_window_check(vio);
 }
 
 void io_trouble(struct vio *vio, enum trouble_kind kind, const struct volconf_plex *plex,
