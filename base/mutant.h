@@ -567,6 +567,7 @@
 	X(V183_PATH, "a hanging path of the next coordinator costs no snapshot") \
 	X(V11_ALL_PATHS, "a node that loses all its paths while it has marks costs no mirror") \
 	X(V183_FAMILY, "the stores that one write may need have one coordinator") \
+	X(V40_CRASH, "after a crash only the marked regions are copied") \
 	X(V183_BEGIN, "a session runs only when all its coordinators have opened their stores")
 
 enum mutant {

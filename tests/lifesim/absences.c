@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * RESYNC: an orderly stop costs no copy of a region that nobody has written. This file sees each
- * request and each copy in the engine of vxiod, so it covers caches and subvolumes too.
+ * RESYNC: neither an orderly stop nor a fault costs a copy of a region that nobody has written or
+ * marked, unless the records name a cause of a full copy (V40). This file sees each request and
+ * each copy in the engine of vxiod, so it covers caches and subvolumes too.
  */
 #include "tests/lifesim/absences.h"
 
@@ -19,11 +20,13 @@
 #include "volio/drl/drl_disk.h"
 #include "volio/engine/copy.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 
 /* On disks as small as these, all regions and grains have the least length. */
 #define REGION_BYTES ((uint64_t)DRL_REGION_MIN_SECTORS * VX_SECTOR)
 #define REGIONS_MAX (DISKS_MAX * DISK_BYTES / REGION_BYTES)
 #define AHEAD_REGIONS 15
+#define MARK_LASTS_US (40 * SECONDS) /* V122: 32 s under load, and the ticks that clear it */
 
 /* When each region of a volume was last written, zeroed or discarded. */
 struct writes {
@@ -32,15 +35,18 @@ struct writes {
 	uint64_t last_us[REGIONS_MAX];
 	uint64_t ahead_us[REGIONS_MAX]; /* ... and when it may last have been marked ahead (V181) */
 	bool has_damaged_log;		/* A fault has left a block of its log invalid. */
+	uint64_t settled_us;		/* when it was last seen in sync, long after any fault */
+	bool may_differ; /* Since then its logs may have been told that all of it is dirty. */
 };
 
 /* It lasts until the plex is up to date again. */
 struct absence {
 	SLIST_ENTRY(absence) link;
-	uint64_t plex_rid; /* 0: it has ended */
-	uint64_t since_us;
-	bool lacks_log;	  /* A host with an up-to-date mirror had no log. */
-	bool was_changed; /* by a command, a relocation or the growth of a cache */
+	uint64_t plex_rid;  /* 0: it has ended */
+	uint64_t since_us;  /* FOREVER: its host has not left in order. */
+	uint64_t marked_us; /* A fault may add all that was written since then. */
+	bool lacks_log;	    /* A host with an up-to-date mirror had no log. */
+	bool was_changed;   /* by a command, a relocation or the growth of a cache */
 };
 
 static SLIST_HEAD(, writes) all_writes;
@@ -63,6 +69,35 @@ static struct writes *writes_of(uint64_t vol_rid)
 	return writes;
 }
 
+static bool volume_was_in_sync(const Vx__Vol *vol, const struct volconf *conf)
+{
+	return vol != NULL && vol->state == VX__VOL_STATE__VOL_ACTIVE && !vol->sync_paused &&
+	       vol->verify == 0 && vol->blank == 0 && vol->len * VX_SECTOR == conf->length;
+}
+
+static void settled_note(struct writes *writes, const struct volconf *conf)
+{
+	if (world.now_us < writes->settled_us + SECONDS || model.config == NULL ||
+	    !model_has_group(conf->dgid) || conf->written != conf->plexes ||
+	    !faults_are_absent_since(world.now_us - MIN(world.now_us, CALM_US)) ||
+	    shell_may_act(faults.utility)) {
+		return;
+	}
+
+	const Vx__Vol *vol = config_vol_rid(model.config, conf->rid);
+
+	if (volume_was_in_sync(vol, conf)) {
+		writes->settled_us = world.now_us;
+		writes->may_differ = volume_plexes(model.config, vol).logs_valid == 0;
+	}
+}
+
+/* A fault may find all that was written since then marked, or not yet recovered. */
+static uint64_t marked_since_us(const struct writes *writes)
+{
+	return writes->settled_us - MIN(writes->settled_us, MARK_LASTS_US);
+}
+
 static void request_note(const struct io_request *request)
 {
 	if (request->kind == IO_READ || request->kind == IO_FLUSH) {
@@ -72,6 +107,7 @@ static void request_note(const struct io_request *request)
 	struct writes *writes = writes_of(request->vio->conf->rid);
 	const uint64_t end = howmany(request->offset + request->length, REGION_BYTES);
 
+	settled_note(writes, request->vio->conf);
 	for (uint64_t i = request->offset / REGION_BYTES; i < MIN(end, REGIONS_MAX); i++) {
 		const bool is_sequential = i > 0 && i * REGION_BYTES >= request->offset &&
 					   writes->last_us[i - 1] + CALM_US > world.now_us;
@@ -143,19 +179,20 @@ static void absence_begin(const Vx__Config *before, const Vx__Vol *vol, const Vx
 			since_us = MIN(since_us, restarts_missed_since(&world.host[i]));
 		}
 	}
-	if (since_us != FOREVER) {
-		struct absence *absence = world_alloc(sizeof(*absence));
 
-		*absence = (struct absence){ .plex_rid = plex->rid,
-					     .since_us = since_us,
-					     .lacks_log = !mirrors_have_logs(before, vol) };
-		SLIST_INSERT_HEAD(&absences, absence, link);
-	}
+	struct absence *absence = world_alloc(sizeof(*absence));
+
+	*absence = (struct absence){ .plex_rid = plex->rid,
+				     .since_us = since_us,
+				     .marked_us = marked_since_us(writes_of(vol->rid)),
+				     .lacks_log = !mirrors_have_logs(before, vol) };
+	SLIST_INSERT_HEAD(&absences, absence, link);
 }
 
 static bool absence_had_fault(const struct absence *absence)
 {
-	return !faults_are_absent_since(absence->since_us - MIN(absence->since_us, CALM_US)) ||
+	return absence->since_us == FOREVER ||
+	       !faults_are_absent_since(absence->since_us - MIN(absence->since_us, CALM_US)) ||
 	       faults_had(FAULT_decay);
 }
 
@@ -176,8 +213,7 @@ static void plex_follow(const Vx__Config *before, const Vx__Config *after, const
 		return;
 	}
 	if (!has_stayed || plex_has_all_writes(vol, plex)) {
-		evaluates(RESYNC, has_stayed && !absence->lacks_log && !absence->was_changed &&
-					  !absence_had_fault(absence));
+		evaluates(RESYNC, has_stayed && !absence->lacks_log && !absence->was_changed);
 		absence->plex_rid = 0;
 		return;
 	}
@@ -192,11 +228,28 @@ static void plex_follow(const Vx__Config *before, const Vx__Config *after, const
 				  mirrors_have_logs(after, vol) != mirrors_have_logs(before, vol)));
 }
 
+static void volume_follow(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *vol)
+{
+	const Vx__Vol *old = config_vol_rid(before, vol->rid);
+
+	writes_of(vol->rid)->may_differ |=
+		old == NULL || volume_plexes(after, vol).logs_valid == 0 ||
+		vol->maps != old->maps || vol->len != old->len ||
+		(shell_may_act(faults.utility) && !proto_equal(vol, old));
+}
+
 void absences_on_change(const Vx__Config *before, const Vx__Config *after)
 {
 	if (before == NULL || model.starts_over) {
 		SLIST_INIT(&absences);
+		for (struct writes *at = SLIST_FIRST(&all_writes); at != NULL;
+		     at = SLIST_NEXT(at, link)) {
+			at->settled_us = 0;
+		}
 		return;
+	}
+	for (size_t i = 0; i < after->n_vol; i++) {
+		volume_follow(before, after, after->vol[i]);
 	}
 	for (size_t i = 0; i < after->n_plex; i++) {
 		plex_follow(before, after, after->plex[i]);
@@ -205,27 +258,37 @@ void absences_on_change(const Vx__Config *before, const Vx__Config *after)
 
 /* ---- copies ---- */
 
+static bool plex_has_cause(const struct volconf_plex *plex)
+{
+	const Vx__Plex *record = config_plex_rid(model.config, plex->rid);
+
+	return plex->since == 0 && record != NULL && plex_full_copy_cause(record) != FULL_COPY_NONE;
+}
+
 static void attach_check(const struct volconf *conf, const struct volconf_plex *plex,
 			 uint64_t region)
 {
 	const struct absence *absence = absence_of(plex->rid);
+	const struct writes *writes = writes_of(conf->rid);
 
-	if (absence != NULL && writes_of(conf->rid)->last_us[region] < absence->since_us &&
+	if (absence == NULL) {
+		return;
+	}
+
+	const bool had_fault = absence_had_fault(absence);
+	const uint64_t since_us =
+		had_fault ? MIN(absence->since_us, absence->marked_us) : absence->since_us;
+
+	if (writes->last_us[region] < since_us &&
 	    !exempts(COPY_AFTER_FAULT,
-		     absence_had_fault(absence) || writes_of(conf->rid)->has_damaged_log) &&
+		     (had_fault && plex_has_cause(plex)) || writes->has_damaged_log) &&
 	    !exempts(COPY_AFTER_CHANGE, absence->was_changed) &&
 	    !exempts(COPY_WITHOUT_LOG, absence->lacks_log) &&
-	    !exempts(COPY_AHEAD, writes_of(conf->rid)->ahead_us[region] >= absence->since_us)) {
+	    !exempts(COPY_AHEAD, writes->ahead_us[region] >= since_us)) {
 		world_fail("RESYNC a returning mirror gets what it has: region %u of plex %s was "
-			   "not written while its host was away",
+			   "not written while it was away",
 			   (unsigned int)region, plex->name);
 	}
-}
-
-static bool volume_was_in_sync(const Vx__Vol *vol, const struct volconf *conf)
-{
-	return vol != NULL && vol->state == VX__VOL_STATE__VOL_ACTIVE && !vol->sync_paused &&
-	       vol->verify == 0 && vol->blank == 0 && vol->len * VX_SECTOR == conf->length;
 }
 
 /* T31 spares mirrors without a log, except those of snapshots. On a SAN, V49 only tries to. */
@@ -234,6 +297,21 @@ static bool recovery_is_expected(const Vx__Config *config, const struct volconf 
 	const Vx__Vol *vol = volume_whole(config, config_vol_rid(config, conf->rid));
 
 	return conf->logs == 0 && (!config->dg->fss || vol->store != NULL || vol->link != NULL);
+}
+
+static void crash_recovery_check(const struct volconf *conf, uint64_t region)
+{
+	const struct writes *writes = writes_of(conf->rid);
+	const uint64_t since_us = marked_since_us(writes);
+
+	if (writes->last_us[region] < since_us &&
+	    !exempts(COPY_AFTER_FAULT, writes->has_damaged_log) &&
+	    !exempts(COPY_WITHOUT_LOG, conf->logs == 0) &&
+	    !exempts(COPY_AFTER_CHANGE, writes->may_differ) &&
+	    !exempts(COPY_AHEAD, writes->ahead_us[region] >= since_us)) {
+		world_fail("RESYNC region %u of %s is recovered, and was not written lately",
+			   (unsigned int)region, conf->name);
+	}
 }
 
 /* A write that has failed for want of its mirrors leaves its region to be recovered. */
@@ -258,6 +336,7 @@ static void extent_check(const struct volconf *conf, const struct copy_extent *e
 		for (uint32_t i = 0; i < conf->written; i++) {
 			if ((extent->targets & 1u << i) != 0 && i < conf->plexes) {
 				recovery_check(conf, region);
+				crash_recovery_check(conf, region);
 			} else if ((extent->targets & 1u << i) != 0) {
 				attach_check(conf, &conf->plex[i], region);
 			}

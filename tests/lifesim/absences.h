@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The mirrors of hosts that have left in order, and what is copied to them (RESYNC). */
+/* The mirrors that are away, and what is copied to them (RESYNC). */
 #ifndef VX_TESTS_LIFESIM_ABSENCES_H
 #define VX_TESTS_LIFESIM_ABSENCES_H
 

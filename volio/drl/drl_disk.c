@@ -558,7 +558,7 @@ static int drl_disk_fold_unsaved(struct drl_disk *log, uint32_t slots, bool has_
 	int rc = drl_disk_changes_init(&slot_map.changes, log->conf);
 
 	drl_recovery_read(log, &recovery);
-	if (!has_header) {
+	if (!has_header || LIFE_MUTANT(V40_CRASH)) {
 		bits_put_all(recovery.map, regions, true);
 		changes_add_all(&recovery.changes);
 	}

@@ -7,6 +7,7 @@
 #include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/metadata/volume/reattach.h"
@@ -60,6 +61,7 @@ void config_follow(const Vx__Config *before, Vx__Config *after)
 	since_follow(before, after);
 	reattach_follow(after);
 	handover_follow(before, after);
+	full_copy_follow(before, after);
 	resume_follow(before, after);
 	new_space_follow(before, after);
 }

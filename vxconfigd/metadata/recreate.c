@@ -7,6 +7,7 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/metadata/volume/undecided.h"
@@ -15,7 +16,7 @@ void recreate_as_stale(Vx__Config *config, Vx__Plex *plex)
 {
 	plex_change(plex, PLEX_MARK_STALE);
 	plex->attach = config->next_rid++;
-	plex->since = 0;
+	plex_end_tracking(plex, FULL_COPY_CONFIG_RESTORED);
 }
 
 static bool plex_was_up_to_date(const Vx__Plex *plex)
@@ -26,7 +27,8 @@ static bool plex_was_up_to_date(const Vx__Plex *plex)
 static void plex_forget(Vx__Plex *plex)
 {
 	plex->undecided = plex->undecided && plex_is_detached(plex);
-	plex->since = plex->since_len = 0;
+	plex_end_tracking(plex, FULL_COPY_CONFIG_RESTORED);
+	plex->since_len = 0;
 	resume_point_clear(&plex->filled);
 	plex->leaves = false;
 	plex->holds_point = false;

@@ -10,6 +10,7 @@
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/placement/hosts.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
@@ -148,7 +149,7 @@ static void setback_apply(const struct setback *setback, Vx__Config *config, boo
 			resume_forget(config, config_vol_rid(config, plex->vol_rid));
 		} else {
 			losses_detach(config, plex);
-			plex->since = 0; /* no log has kept what it lacks */
+			plex_end_tracking(plex, FULL_COPY_STALE_DISK);
 		}
 	}
 }

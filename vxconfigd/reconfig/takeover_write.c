@@ -11,11 +11,13 @@
 #include "base/log.h"
 #include "base/model/own_name.h"
 #include "base/proto.h"
+#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/metadata/placement/copies_place.h"
 #include "vxconfigd/metadata/placement/hosts.h"
 #include "vxconfigd/metadata/volume/equal.h"
 #include "vxconfigd/metadata/follow.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -180,6 +182,9 @@ void takeover_leave_out(Vx__Config *config, const Vx__View *view, bool by_sight,
 		losses_leave_out(config, is_seen, ctx, runs);
 	}
 	config_follow(before, config);
+	if (!protocol_has(view->protocol, FEATURE_COPY_CAUSES)) {
+		full_copy_keep_causes(before, config);
+	}
 	if (!runs) { /* else each node tells what it loses, when it takes the content over */
 		losses_tell(before, config);
 	}

@@ -15,6 +15,7 @@
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/new_space.h"
 
 /* ---- packing ---- */
@@ -49,8 +50,9 @@ static void plex_pack(const Vx__Config *staged, Vx__Plex *plex)
 {
 	const Vx__Vol *vol = plex_volume(staged, plex);
 
-	if (vol == NULL || vol->maps == 0) {
-		plex->since = plex->since_len = 0;
+	if (plex->since != 0 && (vol == NULL || vol->maps == 0)) {
+		plex_end_tracking(plex, FULL_COPY_MOVED);
+		plex->since_len = 0;
 	}
 	resume_point_clear(&plex->filled);
 	proto_free(plex->handover); /* Its number is one of the source's ids. */

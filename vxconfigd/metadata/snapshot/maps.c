@@ -8,6 +8,7 @@
 #include "base/mutant.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 
 bool volume_tracks(const Vx__Config *config, const Vx__Vol *vol, uint64_t since)
 {
@@ -29,8 +30,8 @@ void maps_begin(Vx__Config *config, Vx__Vol *vol)
 	/* Change maps make every recorded generation valid, so the ended ones are cleared first. */
 	snapshot_forget_untracked(config);
 	for_each_plex_of (plex, config, vol) {
-		if (!volume_tracks(config, vol, plex->since)) {
-			plex->since = 0;
+		if (plex->since != 0 && !volume_tracks(config, vol, plex->since)) {
+			plex_end_tracking(plex, FULL_COPY_LOG_LOST);
 		}
 	}
 	maps_end(vol);

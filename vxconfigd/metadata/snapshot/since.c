@@ -9,6 +9,7 @@
 #include "base/model/new_space.h"
 #include "base/mutant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "base/model/record_list.h"
@@ -62,7 +63,7 @@ static void since_begin(Vx__Config *config, Vx__Vol *vol, Vx__Plex *plex)
 		if (volume_awaits_pass(config, vol) && vol->new_space->first < lacks_from && !LIFE_MUTANT(V241_PLEX)) {
 			lacks_from = vol->new_space->first;
 		}
-		plex->since = lacks_from > 0 ? maps_next_generation(config, vol) : 0;
+		plex_begin_tracking(plex, lacks_from > 0 ? maps_next_generation(config, vol) : 0);
 		plex->since_len = lacks_from != UINT64_MAX ? lacks_from : 0;
 		return;
 	}
@@ -70,7 +71,7 @@ static void since_begin(Vx__Config *config, Vx__Vol *vol, Vx__Plex *plex)
 		vol->since = config->next_rid++;
 		vol->since_epoch = config->epoch;
 	}
-	plex->since = vol->since;
+	plex_begin_tracking(plex, vol->since);
 }
 
 void since_begin_equal(Vx__Config *config, Vx__Vol *vol, Vx__Plex *plex)
@@ -86,7 +87,7 @@ struct since_volume {
 	bool lacked; /* a plex that lacks only this generation, or a snapshot that needs it */
 };
 
-static void since_end(Vx__Config *config, const struct since_volume *volume)
+static void since_end(Vx__Config *config, const struct since_volume *volume, enum full_copy_cause cause)
 {
 	struct record_list volumes = record_list(config, RECORD_VOL);
 
@@ -100,9 +101,10 @@ static void since_end(Vx__Config *config, const struct since_volume *volume)
 		Vx__Plex *plex = config->plex[i];
 		size_t index = record_list_find(volumes, plex->vol_rid);
 
-		if (index == config->n_vol ||
-		    (plex->since != config->vol[index]->since && !volume_has_maps(config, config->vol[index]))) {
-			plex->since = 0;
+		if (plex->since != 0 &&
+		    (index == config->n_vol ||
+		     (plex->since != config->vol[index]->since && !volume_has_maps(config, config->vol[index])))) {
+			plex_end_tracking(plex, cause);
 		}
 		plex->since_len = plex->since != 0 ? plex->since_len : 0;
 	}
@@ -145,7 +147,7 @@ void since_follow(const Vx__Config *before, Vx__Config *after)
 			continue;
 		}
 		if (plex_is_current(after->vol[index], plex)) {
-			plex->since = 0;
+			plex_begin_tracking(plex, 0);
 		} else if (!plex_is_attaching(plex) && /* V86: a restore decides what that lacks */
 			   plex_was_complete(before, after->vol[index], plex)) {
 			since_begin(after, after->vol[index], plex);
@@ -154,7 +156,7 @@ void since_follow(const Vx__Config *before, Vx__Config *after)
 				       (plex->since != 0 && plex->since == after->vol[index]->since);
 	}
 	since_keep_snapshots(after, volume);
-	since_end(after, volume);
+	since_end(after, volume, FULL_COPY_LOG_LOST);
 	free(volume);
 }
 
@@ -172,6 +174,7 @@ void since_carry(Vx__Config *config, uint64_t epoch, bool end_all)
 		vol->since_epoch = volume[i].lacked ? epoch : 0;
 	}
 	config->epoch = epoch;
-	since_end(config, volume);
+	/* Each member computes an ordinary view by itself, and those of protocol 27 record no cause. */
+	since_end(config, volume, end_all ? FULL_COPY_IMPORT : FULL_COPY_NOT_RECORDED);
 	free(volume);
 }

@@ -8,6 +8,7 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 
 Vx__Vol *snapshot_origin(const Vx__Config *config, const Vx__Vol *vol)
 {
@@ -195,8 +196,10 @@ void snapshot_import(Vx__Config *config, uint64_t epoch, bool trusted)
 		}
 	}
 	for_each_plex (plex, config) {
-		if (kept[record_index(config, RECORD_VOL, plex->vol_rid)]) {
-			plex->since = 0;
+		const Vx__Vol *vol = plex->since != 0 ? plex_volume(config, plex) : NULL;
+
+		if (vol != NULL && !(trusted && volume_has_maps(config, vol))) { /* T19 */
+			plex_end_tracking(plex, FULL_COPY_IMPORT);
 		}
 	}
 	free(kept);

@@ -8,6 +8,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 
 static struct sector_ranges plex_ranges(const Vx__Plex *plex)
 {
@@ -68,7 +69,7 @@ static void plex_inherit(Vx__Plex *plex, const Vx__Plex *source)
 	struct sector_ranges own = plex_ranges(plex), inherited = plex_ranges(source);
 
 	if (!sector_ranges_include(&inherited, &own)) {
-		plex->since = 0;
+		plex_end_tracking(plex, FULL_COPY_UNREADABLE);
 	}
 	plex_set_ranges(plex, &inherited);
 }

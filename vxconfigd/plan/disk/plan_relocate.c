@@ -12,6 +12,7 @@
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "vxconfigd/api/request.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
@@ -226,7 +227,7 @@ static void plex_relocate(struct relocation *relocation, Vx__Plex *plex)
 		}
 		return;
 	}
-	plex->since = 0;      /* The new subdisks lack everything, not only the recent writes. */
+	plex_end_tracking(plex, FULL_COPY_NEW_SUBDISKS);
 	plex->mixture = true; /* V153: its site may keep it detached for now. */
 	(void)plan_plex_attach_one(&relocation->work, vol, plex, false);
 	result->relocated++;

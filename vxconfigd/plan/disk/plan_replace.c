@@ -14,6 +14,7 @@
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
 #include "vxconfigd/metadata/snapshot/since.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/plan/disk/plan_disk.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
@@ -321,7 +322,7 @@ static void generations_end(struct plan_work *work, Vx__Plex *plex)
 	if (suspect_of(work, plex) == NULL) {
 		return;
 	}
-	plex->since = 0;
+	plex_end_tracking(plex, FULL_COPY_REPLACED_DISK);
 	if (vol != NULL) {
 		resume_forget(work->after, vol);
 	}

@@ -14,6 +14,7 @@
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
@@ -137,6 +138,15 @@ static Vx__Returned *last_step_of(const struct plan_work *work, const Vx__Vol *v
 	return step;
 }
 
+static void plex_track_return(Vx__Plex *plex, uint64_t since)
+{
+	if (since != 0) {
+		plex_begin_tracking(plex, since);
+	} else {
+		plex_end_tracking(plex, FULL_COPY_SNAPSHOT);
+	}
+}
+
 /*
  * Moves the data plexes to the origin and removes the snapshot. The plexes that are up to date
  * begin an attach that copies the changes of generation since, or everything if that is 0.
@@ -151,12 +161,12 @@ static void back_move_plexes(struct plan_work *work, Vx__Vol *vol, const Vx__Vol
 		plex_forget_return(plex);
 		if (plex_is_current(vol, plex)) {
 			plex_attach(work->after, plex, PLEX_ATTACH);
-			plex->since = since;
+			plex_track_return(plex, since);
 			plex->since_len = vol->common_len;
 			plex->returned = last_step_of(work, vol);
 		} else {
 			plex_change(plex, PLEX_DETACH_AS_IS);
-			plex->since = 0;
+			plex_end_tracking(plex, FULL_COPY_SNAPSHOT);
 		}
 		plex_stays(plex);
 		plex->vol_rid = origin->rid;
@@ -176,9 +186,9 @@ static void restore_demote_plexes(struct plan_work *work, Vx__Vol *origin, uint6
 	for_each_plex_of (plex, work->after, origin) {
 		if (plex_is_current(origin, plex)) {
 			plex_attach(work->after, plex, PLEX_ATTACH);
-			plex->since = since;
+			plex_track_return(plex, since);
 		} else if (since == 0) {
-			plex->since = 0;
+			plex_end_tracking(plex, FULL_COPY_SNAPSHOT);
 		}
 	}
 	resume_forget(work->after, origin);

@@ -25,6 +25,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/size.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
@@ -380,38 +381,16 @@ static int attach_log(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 	return 0;
 }
 
-/* V40: does it hold what it held when it was detached? After a failure its disks must prove that (V78). */
-static bool attach_trusts(const struct plan_work *work, const Vx__Plex *plex, bool named)
+static enum full_copy_cause attach_decide(const struct plan_work *work, const Vx__Vol *vol, const Vx__Plex *plex, bool named)
 {
-	return !work->flags.no_fast_resync &&
-	       (plex->state != VX__PLEX_STATE__PLEX_IOFAIL || (named && work->flags.fast_resync) ||
-		setback_proves(&work->env->setback, plex) ||
-		plex_is_proven(work->after, plex, work->env->heartbeat_of, work->env->heartbeat_ctx));
-}
+	const struct attach_evidence evidence = {
+		.has_nofmr = work->flags.no_fast_resync,
+		.is_vouched_for = named && work->flags.fast_resync,
+		.is_proven = setback_proves(&work->env->setback, plex) ||
+			     plex_is_proven(work->after, plex, work->env->heartbeat_of, work->env->heartbeat_ctx),
+	};
 
-static const char *attach_full_reason(const struct plan_work *work, const Vx__Vol *vol, const Vx__Plex *plex,
-				      bool is_trusted)
-{
-	if (work->flags.no_fast_resync) {
-		return "the command has the option nofmr";
-	}
-	if (plex->since == 0) {
-		return volume_plexes(work->after, vol).logs == 0 ? "the volume has no log (vxassist addlog)" :
-								   "no log has recorded what the plex lacks";
-	}
-	if (is_trusted) {
-		return "a log has no room for the change maps";
-	}
-	return plex->handover != NULL || plex_has_proof(work->after, plex) ?
-		       "its disk is older than it was at the detach" :
-		       "nothing proves that its disk has not been rolled back since the detach";
-}
-
-/* Call this before the plex loses its generation. If it keeps that, handover_follow() drops the reason. */
-static void attach_explain_full(const struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex, bool is_trusted)
-{
-	plex->full_copy = plex->full_copy ?: PROTO_NEW(vx__full_copy, Vx__FullCopy);
-	proto_string_set(&plex->full_copy->reason, attach_full_reason(work, vol, plex, is_trusted));
+	return full_copy_decide(work->after, vol, plex, evidence);
 }
 
 /* The plex must be dissociated, or a detached plex of the volume. */
@@ -442,7 +421,7 @@ static int attach_to_stopped(struct plan_work *work, Vx__Vol *vol, Vx__Plex *ple
 		return error;
 	}
 	if (!plex->is_log) {
-		plex->since = attach_trusts(work, plex, true) ? plex->since : 0;
+		full_copy_apply(plex, attach_decide(work, vol, plex, true));
 		return plan_stopped_associate(work, vol, plex);
 	}
 	if (volume_others(work->after, vol, NULL) == 0) {
@@ -461,6 +440,9 @@ int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, b
 	if (error != 0) {
 		return error;
 	}
+
+	const enum full_copy_cause cause = attach_decide(work, vol, plex, named);
+
 	plex->vol_rid = vol->rid;
 	plex_stays(plex);
 	if (plex->is_log) {
@@ -469,9 +451,8 @@ int plan_plex_attach_one(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex, b
 	if (plex->len < vol->len) {
 		return plan_say(work, PLEX_SHORT, plex->name, vol->name);
 	}
-	attach_explain_full(work, vol, plex, attach_trusts(work, plex, named));
-	plex->since = attach_trusts(work, plex, named) ? plex->since : 0;
 	attach_begin(work, vol, plex, PLEX_ATTACH);
+	full_copy_apply(plex, cause);
 	return plan_pace(work, vol);
 }
 

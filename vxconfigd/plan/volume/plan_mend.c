@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 
 int plan_check_plex_volume(struct plan_work *work, const Vx__Plex *plex)
@@ -66,7 +67,7 @@ static int mend_on(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 		return plan_say(work, BUILD_REFUSED, plex->name, "is not offline");
 	}
 	plex_change(plex, PLEX_DETACH);
-	plex->since = 0;
+	plex_end_tracking(plex, FULL_COPY_MENDED);
 	return 0;
 }
 
@@ -80,8 +81,11 @@ static int mend_stale(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 	if (plex_is_offline(plex)) {
 		return plan_say(work, PLEX_OFFLINE, plex->name, group, plex->name);
 	}
-	plex->since = 0;
-	return mend_detach(work, vol, plex, PLEX_DETACH);
+
+	int error = mend_detach(work, vol, plex, PLEX_DETACH);
+
+	plex_end_tracking(plex, FULL_COPY_MENDED);
+	return error;
 }
 
 static int mend_each(struct plan_work *work, size_t first,

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/move_select.h"
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
@@ -250,7 +251,7 @@ int plan_move_subdisk(struct plan_work *work, const Vx__Sd *sd, const struct all
 	if (plex_is_detached_by_failure(plex)) {
 		subdisks_add(work, plex, sd, to, count, out_new);
 		config_remove(work->after, sd->rid);
-		plex->since = 0; /* The new subdisks lack everything, not only the recent writes. */
+		plex_end_tracking(plex, FULL_COPY_NEW_SUBDISKS);
 		return 0;
 	}
 

@@ -10,6 +10,7 @@
 #include "base/mutant.h"
 #include "base/model/plex.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/volume/plan_mend.h"
 #include "vxconfigd/plan/work/plan_end.h"
@@ -64,7 +65,7 @@ void plan_plex_choose(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex
 		if (other->vol_rid == vol->rid && (!other->is_log || plan_disk_missed(work, other) != NULL)) {
 			losses_detach(config, other);
 			plex_stays(other);
-			other->since = 0;
+			plex_end_tracking(other, FULL_COPY_OTHER_CHOSEN);
 			/* V77: the administrator may still choose this one instead. */
 			other->detached_by_command = !other->is_log;
 		}

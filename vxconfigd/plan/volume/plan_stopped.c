@@ -12,6 +12,7 @@
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
@@ -45,7 +46,7 @@ static void volume_forget_changes(Vx__Config *config, Vx__Vol *vol)
 	snapshot_end_tracking(config, vol);
 	resume_forget(config, vol);
 	for_each_plex_of (plex, config, vol) {
-		plex->since = 0;
+		plex_end_tracking(plex, FULL_COPY_OTHER_CHOSEN);
 	}
 }
 

@@ -5,6 +5,7 @@
 #include "base/errors.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/follow.h"
+#include "vxconfigd/metadata/volume/full_copy.h"
 
 /* V152: suspends each volume that loses an enabled plex to a detach or a dropped move. */
 static void suspend_losses(const struct plan_work *work)
@@ -23,6 +24,7 @@ int plan_end(struct plan_work *work, enum plan_ending ending, int (*check)(struc
 {
 	if (ending == PLAN_FOLLOWED) {
 		config_follow(work->before, work->after);
+		full_copy_explain(work->after);
 		suspend_losses(work);
 	}
 	const int error = check != NULL ? check(work) : 0;
