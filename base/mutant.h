@@ -568,6 +568,7 @@
 	X(V11_ALL_PATHS, "a node that loses all its paths while it has marks costs no mirror") \
 	X(V183_FAMILY, "the stores that one write may need have one coordinator") \
 	X(V40_CRASH, "after a crash only the marked regions are copied") \
+	X(T35_VOTE, "a node that is cut off refuses no change for the disks that it cannot reach") \
 	X(V183_BEGIN, "a session runs only when all its coordinators have opened their stores")
 
 enum mutant {

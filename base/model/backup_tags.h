@@ -24,6 +24,8 @@ struct backup_job {
 /* V203: vxbackup has begun to write an image into the volume, and has not finished. */
 bool volume_awaits_image(const Vx__Vol *vol);
 bool volume_is_backup_snapshot(const Vx__Vol *vol);
+/* V202: returns the tag with the volume's oldest checkpoint, or NULL. */
+const Vx__Tag *volume_oldest_checkpoint(const Vx__Vol *vol);
 /* Returns the directory's id in the name of a snapshot, or "" if that is not one of vxbackup. */
 struct backup_job backup_job_of_snapshot(const char *name);
 

@@ -757,6 +757,19 @@ void vio_run_clean(struct lane_call *call)
 	log_do(vio, DRL_CLEAR_ALL);
 }
 
+/* T35: a mark is cleared only after a flush, so a node without marks has nothing to make durable. */
+void vio_run_point(struct lane_call *call)
+{
+	const struct vio *vio = call->vio;
+
+	if (vio->lane->is_cut_off && vio->log != NULL && vio->log->drl.marked == 0 && vio->unflushed == 0 &&
+	    vio->stuck.count == 0 && TAILQ_EMPTY(&vio->parked)) {
+		lane_call_end(call, 0);
+	} else {
+		vio_run_clean(call);
+	}
+}
+
 void vio_run_take_unsaved(struct lane_call *call)
 {
 	struct vio_save *save = (struct vio_save *)call;

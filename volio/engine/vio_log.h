@@ -76,6 +76,8 @@ struct vio_clean {
 	struct io_request flush;
 };
 void vio_run_clean(struct lane_call *call);
+/* The same for the point in time of an instant snapshot (V139), which needs no write to the log. */
+void vio_run_point(struct lane_call *call);
 
 /*
  * V111: takes a batch of unsaved grains, and ends with -ENOENT if none can be saved. The batch has

@@ -203,15 +203,10 @@ void volume_prepare_split(struct volume *volume, struct gather *gather)
 	gather_end(gather, -VX_E_AGAIN, reason);
 }
 
-static void volume_run_flush(struct lane_call *call)
-{
-	vio_run_clean(call);
-}
-
 void volume_prepare_point(struct volume *volume, struct gather *gather)
 {
 	if (volume->maps_ready && !volume->reading) {
-		volume_clean_by(volume, volume_run_flush, volume_split_ready, gather);
+		volume_clean_by(volume, vio_run_point, volume_split_ready, gather);
 	} else {
 		volume_prepare_split(volume, gather);
 	}

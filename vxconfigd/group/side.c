@@ -75,6 +75,14 @@ bool side_hides_plex(const struct group *group, const Vx__Plex *plex)
 	return false;
 }
 
+bool side_hides_disk(const struct group *group, const char *diskid)
+{
+	struct side_view view;
+
+	side_view_get(group->configd, &view);
+	return view_hides_disk(&view, config_dm_disk(group->config, diskid));
+}
+
 bool side_is_in_doubt(const struct group *group)
 {
 	struct side_view view;

@@ -20,6 +20,9 @@ bool side_excludes(struct configd *configd, uint32_t nodeid);
 
 /* Returns true if a part of the plex lies on a host that this node cannot reach. */
 bool side_hides_plex(const struct group *group, const Vx__Plex *plex);
+/* Returns true if this node cannot reach the host of that disk of the
+ * group. */
+bool side_hides_disk(const struct group *group, const char *diskid);
 /* Returns true if this node cannot reach a host of the group, and is on no chosen side. */
 bool side_is_in_doubt(const struct group *group);
 /* For plan_leave_out(), with a group as ctx: returns true if the chosen side can use the disk. */

@@ -205,6 +205,38 @@ static void txn_check_disks(struct txn_check *check, const char *const *diskid, 
 	}
 }
 
+/* A node that cannot read the changed log of a volume counts all of it as dirty (V10), which only a cache can afford. */
+static bool change_extends_volume(const Vx__Config *before, const Vx__Config *after)
+{
+	for_each_subdisk (sd, after) {
+		const Vx__Sd *old = record_find(before, RECORD_SD, sd->rid);
+		const Vx__Vol *vol = old == NULL || old->len != sd->len ? subdisk_volume(after, sd) : NULL;
+
+		if (vol != NULL && vol->store == NULL && config_vol_rid(before, vol->rid) != NULL) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* T35: the I/O of a node that is cut off waits until it reaches the disks that the others go on with. */
+static void txn_check_needed_disks(struct txn_check *check, const struct group *group)
+{
+	const Vx__Propose *propose = group->pending.propose;
+	const char **diskid = record_alloc(propose->n_need_disk + 1, sizeof(*diskid));
+	const bool may_skip = side_excludes(group->configd, group->configd->cluster.self) && !LIFE_MUTANT(T35_VOTE) &&
+			      !change_extends_volume(group->config, group->pending.after);
+	size_t count = 0;
+
+	for (size_t i = 0; i < propose->n_need_disk; i++) {
+		if (!may_skip || !side_hides_disk(group, propose->need_disk[i])) {
+			diskid[count++] = propose->need_disk[i];
+		}
+	}
+	txn_check_disks(check, diskid, count);
+	free((void *)diskid);
+}
+
 /* T18: a plex that one node cannot write stays while another one reaches all of it. */
 static void txn_check_on_lost(void *ctx, int error, const char *diskid, const char *reason)
 {
@@ -485,7 +517,7 @@ static void txn_check_change(struct txn_check *check, struct group *group)
 	group->pending.after = after;
 	check->freezes = !propose->dry_run;
 	txn_check_memory(check);
-	txn_check_disks(check, (const char *const *)propose->need_disk, propose->n_need_disk);
+	txn_check_needed_disks(check, group);
 	txn_check_lost(check, group);
 	for (size_t i = 0; i < group->config->n_vol; i++) {
 		if (revision_shares_volume(group->config, after, i)) {

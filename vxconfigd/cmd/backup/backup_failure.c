@@ -2,10 +2,12 @@
 /* The record of a failed backup. */
 #include "vxconfigd/cmd/backup/backup_failure.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "base/crc32c.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/output.h"
@@ -27,12 +29,26 @@ static const struct json_object *last_described(const struct backup_run *run)
 	return last;
 }
 
+/* A directory has no lasting id before its first backup. */
+static struct tag_name tag_name_of_path(const struct backup_run *run)
+{
+	const char *path = run->repository.path;
+	struct tag_name name;
+
+	snprintf(name.text, sizeof(name.text), VOLUME_TAG_FAILED "%08" PRIx32,
+		 crc32c(0, path, strlen(path)));
+	return name;
+}
+
 /* The job's id comes from the name of a snapshot, because the job's file may be what is damaged. */
 static struct tag_name tag_name_of(const struct backup_run *run)
 {
 	const struct json_object *volume = fact_item(last_described(run), "volumes", 0);
 	struct tag_name name;
 
+	if (volume == NULL) {
+		return tag_name_of_path(run);
+	}
 	snprintf(name.text, sizeof(name.text), VOLUME_TAG_FAILED "%.15s",
 		 backup_job_of_snapshot(fact_text(volume, "snapshot")).text);
 	return name;
@@ -45,7 +61,8 @@ static bool group_query(struct backup_run *run, const struct json_object *backup
 
 	snprintf(run->group, sizeof(run->group), "%s", fact_text(backup, "group"));
 	if (backup_query_quietly(run) &&
-	    fact_is(backup, "group_id", backup_config(run)->dg->dgid)) {
+	    (fact_is(backup, "group_id", backup_config(run)->dg->dgid) ||
+	     fact_is(backup, "group_id", ""))) {
 		return true;
 	}
 	(void)client_list(&run->io->client, VERB_vxdg_list, "", &groups);
@@ -81,7 +98,9 @@ static bool volume_is_concerned(const struct backup_run *run, const struct json_
 
 void backup_failure_record(const struct backup_run *run)
 {
-	const struct json_object *last = last_described(run);
+	const bool makes = command_is(run->command, VERB_vxbackup_make);
+	/* A job names its group and its volumes as a backup does. */
+	const struct json_object *last = last_described(run) ?: makes ? run->repository.job : NULL;
 
 	if (last == NULL || run->is_dry) {
 		return;
@@ -111,11 +130,15 @@ void backup_failure_record(const struct backup_run *run)
 
 void backup_failure_clear(const struct backup_run *run)
 {
-	const struct tag_name name = tag_name_of(run);
+	const struct tag_name name = tag_name_of(run), first = tag_name_of_path(run);
 
 	for_each_volume (vol, backup_config(run)) {
 		if (volume_tag_value(vol, name.text) != NULL) {
 			(void)backup_tag_remove(run, vol->name, name.text);
+		}
+		if (strcmp(first.text, name.text) != 0 &&
+		    volume_tag_value(vol, first.text) != NULL) {
+			(void)backup_tag_remove(run, vol->name, first.text);
 		}
 	}
 }

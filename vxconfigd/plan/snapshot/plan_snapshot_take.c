@@ -148,6 +148,9 @@ static int snapshot_take_settings(struct plan_work *work, Vx__Vol *vol, const Vx
 	for (size_t i = 0; earlier != NULL && i < earlier->n_tag; i++) {
 		PROTO_ADD(vol->tag, vol->n_tag, proto_clone(earlier->tag[i]));
 	}
+	if (earlier != NULL && earlier->guid[0] != '\0') { /* V205: it is still the same volume. */
+		proto_string_set(&vol->guid, earlier->guid);
+	}
 	if (earlier != NULL && earlier->snapshot_time_s != 0) {
 		vol->snapshot_time_s = earlier->snapshot_time_s;
 	}

@@ -6,6 +6,7 @@
 
 #include "base/mutant.h"
 #include "base/size.h"
+#include "base/text.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
@@ -118,6 +119,15 @@ static int store_place(struct plan_work *work, const struct store_want *want, st
 			return error;
 		}
 	}
+	if (want->is_cache) {
+		text_append(reason, sizeof(reason),
+			    "; that is the cache for a snapshot of volume %s, so add a disk or "
+			    "give a smaller cachesize=",
+			    owner->name);
+	} else {
+		text_append(reason, sizeof(reason),
+			    "; volume %s needs that for a map until it is filled", owner->name);
+	}
 	return plan_say(work, NO_SPACE, plan_group_name(work), size_format_exact(want->len).text,
 			reason);
 }
@@ -135,11 +145,20 @@ int plan_store_add(struct plan_work *work, const struct store_want *want, Vx__Vo
 	if (error != 0) {
 		return error;
 	}
+	const bool lacks_log = layout.log_max > 0 && allocation->plex_count == layout.mirrors;
+
+	layout.log_max = lacks_log ? 0 : layout.log_max;
 	plan_next_name(work->after, want->base_name, name);
 	error = plan_volume_add_placed(work, name, want->len, &layout, allocation);
 	allocation_free(allocation);
 	if (error != 0) {
 		return error;
+	}
+	if (lacks_log) {
+		plan_warn(work,
+			  "cache volume %s has no room for a log, so it is resynchronized in full "
+			  "after a crash",
+			  name);
 	}
 	if (layout.mirrors < mirrors && want->is_cache) {
 		plan_warn(work,

@@ -25,6 +25,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/size.h"
+#include "base/text.h"
 #include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
@@ -139,6 +140,11 @@ static int mirrors_add(struct plan_work *work, Vx__Vol *vol, bool is_snapshot)
 		return error;
 	}
 	if (plan_layout_place(work->after, &layout, vol->len, &allocation, reason) != 0) {
+		if (is_snapshot) {
+			text_append(reason, sizeof(reason),
+				    "; a snapshot in a cache needs no mirror: vxsnap -g %s make source=%s/newvol=NAME/cachesize=SIZE",
+				    plan_group_name(work), vol->name);
+		}
 		return plan_say(work, NO_SPACE, plan_group_name(work), size_format_exact(vol->len).text,
 				reason);
 	}

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/model/backup_tags.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 
 struct typed_tag {
@@ -35,16 +36,37 @@ static int tag_read(struct plan_work *work, const char *word, struct typed_tag *
 	return plan_check_tag(work, out_tag->name, out_tag->value);
 }
 
+/* V202: directories that get no more backups must not use up the tags. */
+static void tags_make_room(struct plan_work *work, Vx__Vol *vol, const char *name)
+{
+	const Vx__Tag *oldest = volume_oldest_checkpoint(vol);
+	char dropped[VX_NAME_MAX + 1];
+
+	if (vol->n_tag < VX_TAGS_MAX || oldest == NULL || volume_tag_value(vol, name) != NULL) {
+		return;
+	}
+	snprintf(dropped, sizeof(dropped), "%s", oldest->name);
+	volume_tag_remove(vol, dropped);
+	plan_warn(work,
+		  "volume %s has %d tags, and loses %s: the next backup into that directory is a "
+		  "full one",
+		  vol->name, VX_TAGS_MAX, dropped);
+}
+
 static int tag_store(struct plan_work *work, Vx__Vol *vol, const char *word, const char *fallback)
 {
 	struct typed_tag tag;
 	int error = tag_read(work, word, &tag);
 
-	if (error == 0 && !volume_tag_set(vol, tag.name, tag.value ?: fallback)) {
+	if (error != 0) {
+		return error;
+	}
+	tags_make_room(work, vol, tag.name);
+	if (!volume_tag_set(vol, tag.name, tag.value ?: fallback)) {
 		return plan_say(work, LIMIT, plan_group_name(work), VX_TAGS_MAX,
 				"tags of a volume");
 	}
-	return error;
+	return 0;
 }
 
 /* Removes the tag, and copies its value to out_value (VX_TAG_VALUE_MAX + 1 bytes). */
