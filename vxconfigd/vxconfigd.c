@@ -244,8 +244,7 @@ static void configd_count_disks(struct configd_main *main_state)
 
 	log_notice("started: %zu disks are seen", count);
 	if (count == 0) {
-		log_warning("no disk matches disks = %s: name the disks of this node in %s, then restart vxconfigd "
-			    "(vxconfigd -k)",
+		log_warning("no disk matches disks = %s: name the disks of this node in %s, then run vxdisk scandisks",
 			    conf_get(main_state->configd.conf, CONF_disks), path_conf_file());
 	}
 }

@@ -12,6 +12,7 @@
 #include "agent/adm/adm_query.h"
 #include "agent/adm/adm_volumes.h"
 #include "agent/adm/leave_policy.h"
+#include "agent/adm/votes.h"
 #include "base/errors.h"
 #include "base/ipc/ipc.h"
 #include "base/ipc/leave_words.h"
@@ -301,9 +302,16 @@ static const char *obstacle_find(struct wait *wait)
 		return NULL;
 	}
 
+	const struct votes votes = votes_ask(VX_SETTINGS_TOOL_MS);
 	const bool exports = answer->adm_state->exports;
+	const bool has_quorum_vote = answer->adm_state->view->n_member > 1 &&
+				     votes_need_node(&votes, answer->adm_state->self);
 
 	proto_free(answer);
+	if (has_quorum_vote) {
+		return "the other nodes would have no quorum without its Corosync; see "
+		       "corosync-quorumtool -s";
+	}
 	if (hang_ask(wait) != LEAVE_HANG_NONE || private_io_hangs(wait)) {
 		wait_show(wait, AWAITS_DISK);
 		return "a disk has not answered its I/O";

@@ -19,6 +19,7 @@
 #include <json-c/json_object.h>
 
 #include "agent/adm/settings.h"
+#include "agent/adm/votes.h"
 #include "base/process/capture.h"
 #include "base/facts.h"
 #include "base/limits.h"
@@ -177,12 +178,16 @@ static void settings_pacemaker_state(struct json_object *facts, unsigned int tim
 						 "--include=options,nodes,resources", NULL } },
 		{ .argv = (const char *const[]){ "cibadmin", "--query", NULL } },
 		{ .argv = (const char *const[]){ "crm_node", "--name", NULL } },
+		{ .argv = (const char *const[]){ "corosync-quorumtool", "-s", "-i", NULL } },
 	};
 
 	capture_run(tool, VX_COUNT_OF(tool), timeout_ms / 2);
 	fact_set_text(facts, "node", "%.*s", (int)strcspn(tool[2].out, "\n"), tool[2].out);
 	if (settings_add_state(&tool[0], facts) &&
 	    settings_management(tool[0].out, tool[1].out, facts)) {
+		const struct votes votes = votes_parse(tool[3].out);
+
+		votes_add_facts(&votes, facts);
 		settings_add_voters(tool[1].out, facts, timeout_ms / 2);
 	}
 	capture_free(tool, VX_COUNT_OF(tool));

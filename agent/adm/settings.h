@@ -36,8 +36,8 @@ void settings_dependencies(const xmlNode *cib, struct json_object *facts);
 
 /*
  * From the XML of crm_mon and the CIB: quorate, maintenance, nodes[name, online, votes,
- * maintenance, runs_vxclust], and unmanaged[id, option, holder]. An empty holder stands for the
- * resource defaults. Returns false if one of the texts is no XML.
+ * maintenance, standby, runs_vxclust], and unmanaged[id, option, holder]. An empty holder stands
+ * for the resource defaults. Returns false if one of the texts is no XML.
  */
 bool settings_management(const char *status, const char *cib, struct json_object *facts);
 /*

@@ -46,6 +46,7 @@ static void add_node(const xmlNode *node, const xmlNode *cib, struct json_object
 	fact_set_flag(item, "online", element_flag(node, "online"));
 	fact_set_flag(item, "votes", node_is_in_corosync(cib, name));
 	fact_set_flag(item, "maintenance", element_flag(node, "maintenance"));
+	fact_set_flag(item, "standby", element_flag(node, "standby"));
 	fact_set_flag(item, "runs_vxclust",
 		      element_flag(node, "online") &&
 			      instance_find(cib, name).state != INSTANCE_NONE);

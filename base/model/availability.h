@@ -41,6 +41,17 @@ struct dependencies volume_dependencies(const Vx__Config *config, const Vx__Vol 
  */
 struct availability *availability_of_volumes(const Vx__Config *config, const bool *is_missing);
 
+/*
+ * Returns true if the records give the volume an up-to-date plex, but each is on a missing disk.
+ * recorded is its availability with all disks.
+ */
+static inline bool availability_lacks_disks(const Vx__Vol *vol, const struct availability *now,
+					    const struct availability *recorded)
+{
+	return now->condition == VOLUME_NO_MIRROR && now->cause == vol &&
+	       recorded->condition < VOLUME_NO_MIRROR;
+}
+
 /* Returns how many disks may fail without loss of data. Mirrors share no disk (V80). */
 static inline unsigned int availability_failures_tolerated(const struct availability *availability)
 {

@@ -120,6 +120,7 @@ void disk_set_free(struct disk_set *set)
 	disk_history_free(set);
 	proto_free(set->peers);
 	free(set->patterns);
+	free(set->patterns_next);
 	free(set);
 }
 

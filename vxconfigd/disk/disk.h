@@ -67,6 +67,8 @@ struct disk_set; /* the disks of this node as last scanned */
 
 /* patterns: shell patterns separated by blanks (conf key disks). Nothing is scanned yet. */
 int disk_set_create(struct worker *worker, const char *patterns, struct disk_set **out_set);
+/* Later scans also look at these. None is dropped, so a mistake in the file costs no disk that is in use. */
+void disk_set_add_patterns(struct disk_set *set, const char *patterns);
 void disk_set_free(struct disk_set *set); /* only when worker_pending() is 0 */
 /* Gives the set the file in which it remembers the device of each disk, and the setting disk_identity (D26). */
 void disk_set_identify_by(struct disk_set *set, struct memory *memory, bool use_wwid);

@@ -65,6 +65,36 @@ static void glob_run(struct worker_job *base)
 	}
 }
 
+static bool patterns_have(const char *rest, const char *one, size_t length)
+{
+	for (rest += strspn(rest, " \t"); *rest != '\0'; rest += strspn(rest, " \t")) {
+		if (conf_pattern_length(rest) == length && strncmp(rest, one, length) == 0) {
+			return true;
+		}
+		rest += conf_pattern_length(rest);
+	}
+	return false;
+}
+
+void disk_set_add_patterns(struct disk_set *set, const char *patterns)
+{
+	for (const char *rest = patterns; *rest != '\0'; rest += strspn(rest, " \t")) {
+		const char *known = set->patterns_next ?: set->patterns;
+		const size_t length = conf_pattern_length(rest);
+		char *more = NULL;
+
+		if (!patterns_have(known, rest, length)) {
+			if (asprintf(&more, "%s %.*s", known, (int)length, rest) < 0) {
+				abort();
+			}
+			log_notice("disks = %.*s is scanned from now on", (int)length, rest);
+			free(set->patterns_next);
+			set->patterns_next = more;
+		}
+		rest += length;
+	}
+}
+
 /* Drops the places of the node's own volumes, and notes which devices were in use. */
 static void scan_collect(struct disk_set *set)
 {
@@ -405,6 +435,11 @@ void disk_scan(struct disk_set *set, void (*done)(void *ctx), void *ctx)
 		set->again =
 			true; /* what runs may have looked already: this one wants to look afresh */
 		return;
+	}
+	if (set->patterns_next != NULL) {
+		free(set->patterns);
+		set->patterns = set->patterns_next;
+		set->patterns_next = NULL;
 	}
 	set->scanning = true;
 	set->contents = set->contents_next;

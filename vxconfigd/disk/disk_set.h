@@ -38,6 +38,7 @@ STAILQ_HEAD(scan_waiters, scan_waiter);
 struct disk_set {
 	struct worker *worker;
 	char *patterns;
+	char *patterns_next; /* for the next scan, because a worker may be reading those; or NULL */
 	struct disk **disk; /* in the order of the patterns, then of names */
 	size_t count;
 	size_t skipped; /* paths beyond VX_DEVICES_MAX */

@@ -52,4 +52,7 @@ static inline const char *server_node_name(const struct configd *configd)
 	return configd->cluster.node[0] != '\0' ? configd->cluster.node : configd->host;
 }
 
+/* Scans the disks, and then answers the request. */
+void server_disk_scan(struct ask *ask);
+
 #endif

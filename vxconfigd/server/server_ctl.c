@@ -3,11 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/conf/conf.h"
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "base/worker.h"
 #include "vxconfigd/disk/disk_exclude.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/api/messages.h"
@@ -69,6 +71,45 @@ void server_disk_scan(struct ask *ask)
 	disk_scan(ask->configd->disks, ctl_on_scanned, ask);
 }
 
+struct conf_job {
+	struct worker_job job;
+	struct ask *ask;
+	struct conf *conf; /* NULL: it cannot be read */
+	char reason[VX_REASON_MAX];
+};
+
+static void conf_job_run(struct worker_job *base)
+{
+	struct conf_job *job = (struct conf_job *)base;
+
+	(void)conf_read(NULL, &job->conf, job->reason);
+}
+
+static void conf_job_done(struct worker_job *base)
+{
+	struct conf_job *job = (struct conf_job *)base;
+
+	if (job->conf == NULL) {
+		log_warning("the scan looks for no new disks of %s: %s", path_conf_file(), job->reason);
+	} else {
+		if (conf_is_set(job->conf, CONF_disks)) {
+			disk_set_add_patterns(job->ask->configd->disks, conf_get(job->conf, CONF_disks));
+		}
+		conf_free(job->conf);
+	}
+	server_disk_scan(job->ask);
+	free(job);
+}
+
+void server_scan_new_disks(struct ask *ask)
+{
+	struct conf_job *job = record_alloc(1, sizeof(*job));
+
+	job->job = (struct worker_job){ .run = conf_job_run, .done = conf_job_done };
+	job->ask = ask;
+	worker_submit(ask->configd->worker, "", &job->job);
+}
+
 static void ctl_set_enabled(struct configd *configd, bool enabled)
 {
 	configd->enabled = enabled;
@@ -83,7 +124,7 @@ void server_enable(struct ask *ask)
 		log_notice("enabled");
 	}
 	ctl_set_enabled(ask->configd, true);
-	server_disk_scan(ask);
+	server_scan_new_disks(ask);
 }
 
 /* The scan makes each group tell vxiod of the new site. */

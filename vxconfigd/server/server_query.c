@@ -321,6 +321,7 @@ static const char *query_condition(const Vx__Config *config, const Vx__Vol *vol,
 static void query_add_volumes(Vx__GroupInfo *info, const Vx__IodReport *report, struct disk_set *disks)
 {
 	struct availability *here = query_availability(info->config, disks);
+	struct availability *recorded = availability_of_volumes(info->config, NULL);
 	struct redundancy *redundancy = redundancy_of_volumes(info->config);
 	char detail[VX_REASON_MAX];
 
@@ -344,12 +345,18 @@ static void query_add_volumes(Vx__GroupInfo *info, const Vx__IodReport *report, 
 			item->kstate = vol->kstate;
 		}
 		proto_string_set(&item->condition, query_condition(info->config, vol, &here[i], running));
+		if (volume_is_stopped(vol) && availability_lacks_disks(vol, &here[i], &recorded[i])) {
+			proto_string_set(&item->condition, query_condition_text(QUERY_UNSTARTABLE));
+			redundancy[i].state = REDUNDANCY_DEGRADED;
+			redundancy[i].plexes.mirrors_current = 0;
+		}
 		redundancy_describe(&redundancy[i], detail);
 		proto_string_set(&item->redundancy, redundancy_word(redundancy[i].state));
 		proto_string_set(&item->redundancy_detail, detail);
 		PROTO_ADD(info->vol, info->n_vol, item);
 	}
 	free(redundancy);
+	free(recorded);
 	free(here);
 }
 

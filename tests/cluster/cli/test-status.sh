@@ -156,3 +156,8 @@ check "... and so does the warning" says b 0 ^OK
 check "a new backup replaces an old one" on a sh -ec 'vxassist -g data settag files vxbackup=1000; mkdir /tmp/backups
 	vxbackup -g data make /tmp/backups files'
 wait_for 20 "... and ends the warning too" says b 0 ^OK
+
+# ---- a disk that vxha.conf did not name ----
+check "a file is no disk" on a sh -ec 'truncate -s 40m /tmp/extra; vxdisk scandisks && ! vxdisk list | grep extra'
+check "a scan takes the new line, and keeps the disks in use" on a sh -ec 'echo "disks = /tmp/extra" >/etc/vxha/vxha.conf
+	vxdisk scandisks; vxdisk list | grep extra; vxdisk list | grep "d1 .*online"'

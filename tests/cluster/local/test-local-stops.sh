@@ -41,10 +41,12 @@ writers_stop a b
 check "a may stop" on a vxclustadm maystop
 inject "a goes into standby" set_standby c a on
 wait_for 60 "a leaves" is_out a
+wait_for 30 "the status advises no replacement of its disk" output_has "Bring the node back: pcs node unstandby a\$" on c sh -c 'vxstatus || true'
 check "b may not stop now" fails_with V-80-2-2026 b vxclustadm maystop
 inject "b goes into standby all the same" set_standby c b on
 wait_for 60 "the status says what b waits for" output_has "Node b waits to leave: .*$VOLUME" on c sh -c 'vxstatus || true'
 check "... and so does the log" daemon_logged c vxconfigd "node=b waits to leave"
+# Remedy: disk.failed: Bring the node back
 check "a comes back" set_standby c a off
 wait_for 60 "the stop of b lets Pacemaker start a" is_member a
 wait_for 60 "b leaves when a has its mirror" is_out b

@@ -119,6 +119,8 @@ echo "# qnetd alone is lost"
 epoch=$(epoch_of a)
 inject "its cable is pulled" lab cut qnetd
 wait_for 60 "both nodes lose its vote" votes_are 2 a b
+check "vxstatus warns" fails_with "The quorum device gives no vote" a vxstatus -q
+check "... and no node may stop" fails_with "would have no quorum" b vxclustadm maystop
 check "both write on" writers_grow a b
 check "the configuration can be changed" change b without-qnetd
 check_is "there was no reconfiguration" "$epoch $epoch" "$(epoch_of a) $(epoch_of b)"
@@ -127,7 +129,12 @@ echo "# the ring is cut as well, and comes back"
 booted=$(boots)
 inject "b is cut off" lab cut b
 wait_for 60 "both nodes wait for quorum" frozen
+check "vxstatus advises the repair" fails_with "Start the missing nodes, or repair the network" a vxstatus -q
+check "... and so does the check" fails_with "Bring back the missing nodes or the network" a vxdctl check
+check "their tool shows the votes" votes_are 1 a b
 wait_for 30 "neither acknowledges a write" writers_stand_still
+# Remedy: cluster.quorum: Start the missing nodes
+# Remedy: quorum.state: Bring back the missing nodes
 check "the ring is whole again" lab heal b
 wait_for 120 "both nodes go on, without qnetd" settled 2 a b
 wait_for 60 "Pacemaker has both online" pacemaker_online a a b
@@ -137,8 +144,12 @@ check_is "no node was fenced" "$booted" "$(boots)"
 data_is_whole a b
 
 echo "# both are lost at once, and qnetd comes back first"
+# Remedy: cluster.quorum_device: Repair
 check "qnetd is back" lab heal qnetd
 wait_for 60 "both nodes have its vote" votes_are 3 a b
+check "the advised tool shows the connection" output_has Connected on a corosync-qdevice-tool -s
+wait_for 60 "the warning ends" on a vxstatus -q
+check "a node may stop" on b vxclustadm maystop
 writers_begin
 inject "qnetd and the ring are cut" eval 'lab cut qnetd && lab cut b'
 wait_for 60 "both nodes wait for quorum" frozen

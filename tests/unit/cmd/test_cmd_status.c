@@ -199,6 +199,33 @@ START_TEST(a_node_that_only_votes_is_missed_only_without_its_vote)
 }
 END_TEST
 
+static const struct json_object *first_of(struct json_object *model, const char *list)
+{
+	ck_assert_uint_gt(fact_count(model, list), 0);
+	return fact_item(model, list, 0);
+}
+
+START_TEST(a_host_whose_vote_is_needed_cannot_stop)
+{
+	struct json_object *management = facts_new();
+
+	replies.management = management;
+	proto_string_set(&group->config->dm[0]->host, "a");
+	proto_string_set(&group->config->dm[1]->host, "b");
+	fact_set_flag(management, "lacks_quorum_device", true);
+	fact_set_number(fact_add_item(management, "quorum_needs"), "id", 1);
+	ck_assert_str_eq(problems("warning"), "cluster.quorum_device");
+
+	struct json_object *model = status_model(&replies);
+
+	ck_assert_str_eq(fact_text(first_of(model, "hosts"), "reason"),
+			 "the quorum needs its vote");
+	ck_assert(fact_flag(fact_item(model, "hosts", 1), "can_stop"));
+	json_object_put(model);
+	json_object_put(management);
+}
+END_TEST
+
 START_TEST(a_path_that_is_not_reported_keeps_its_state)
 {
 	set_paths(0, VX__PATH_STATE__PATH_DOWN, VX__PATH_STATE__PATH_DOWN);

@@ -95,9 +95,10 @@ static void check_conf_age(struct check *check)
 	if (older.count > 0) {
 		check_add(check, CHECK_WARNING, "conf.file", "%s was changed after %s read it.",
 			  fact_text(check->conf, "file"), older.text);
-		check_remedy(check, "Put this node in standby and bring it back. For a new `disks` "
-				    "line, vxconfigd -k is enough. The standby moves or stops the "
-				    "node's services.");
+		check_remedy(check,
+			     "Put this node in standby and bring it back. For a new `disks` "
+			     "line, vxdisk scandisks is enough. The standby moves or stops the "
+			     "node's services.");
 	}
 }
 

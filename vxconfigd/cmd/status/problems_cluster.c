@@ -135,6 +135,13 @@ void judge_cluster(struct judge *judge)
 			NULL, "%s waits for a reconfiguration%s%s.", subject, colon, why);
 		remedy(judge, "If that lasts: vxclustadm -v nodestate; pcs stonith history");
 	}
+	if (fact_flag(cluster, "quorate") && fact_flag(cluster, "lacks_quorum_device")) {
+		problem(judge, WARNING, "cluster.quorum_device", NULL,
+			"The quorum device gives no vote, so the loss of a node can freeze the "
+			"volumes.");
+		remedy(judge, "Repair corosync-qnetd or the network to it; on each node: "
+			      "corosync-qdevice-tool -s");
+	}
 }
 
 /* The rules are those of vxdctl check. Without Pacemaker, unsafe-none is the only way to run. */

@@ -154,7 +154,16 @@ void judge_disk(struct judge *judge, const struct json_object *disk)
 		remedy(judge, "vxsplitlines -g %s; vxdisk list", group);
 		return;
 	}
-	if (fact_is(disk, "state", "failed")) {
+	const struct json_object *host = status_node(judge->model, fact_text(disk, "host"));
+
+	if (fact_is(disk, "state", "failed") && fact_flag(host, "standby") &&
+	    fact_is(host, "state", "out")) {
+		problem(judge, WARNING, "disk.failed", disk,
+			"Disk %s/%s is away, because node %s is in standby.", group, name,
+			fact_text(host, "name"));
+		remedy(judge, "Bring the node back: pcs node unstandby %s",
+		       fact_text(host, "name"));
+	} else if (fact_is(disk, "state", "failed")) {
 		/* With one path, as in a private group, the fault may be in this node alone. */
 		problem(judge, WARNING, "disk.failed", disk, "%s access disk %s/%s.",
 			fact_count(disk, "paths") > 1 ? "No node can" : "This node cannot", group,

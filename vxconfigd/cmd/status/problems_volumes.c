@@ -37,12 +37,9 @@ static const char *volume_lost_disk(const struct judge *judge, const struct json
 
 static bool node_is_other_member(const struct judge *judge, const char *name)
 {
-	FACT_FOR_EACH (node, judge->model, "nodes") {
-		if (fact_is(node, "name", name)) {
-			return fact_is(node, "state", "member") && !fact_flag(node, "local");
-		}
-	}
-	return false;
+	const struct json_object *node = status_node(judge->model, name);
+
+	return fact_is(node, "state", "member") && !fact_flag(node, "local");
 }
 
 /* Returns a member to which no data link works, if that explains why the disk is inaccessible. */
@@ -191,7 +188,19 @@ static void judge_unstartable(struct judge *judge, const struct json_object *vol
 
 	problem(judge, CRITICAL, "volume.failed", volume,
 		"Volume %s/%s cannot start, because it has no up-to-date mirror.", group, name);
-	if (volume_lost_disk(judge, volume) != NULL) {
+
+	const char *disk = volume_lost_disk(judge, volume);
+
+	if (disk != NULL && fact_number(volume, "mirrors") == 1 &&
+	    fact_is(volume, "absent_host", "")) {
+		remedy(judge,
+		       "Bring disk %s back, then: vxrecover -g %s -s %s; if it is lost, so are the "
+		       "data: "
+		       "vxassist -g %s remove volume %s, and restore a backup",
+		       disk, group, name, group, name);
+		return;
+	}
+	if (disk != NULL) {
 		remedy_recover(judge, volume);
 		return;
 	}

@@ -40,6 +40,9 @@ static void add_host(struct json_object *model, const Vx__Config *config, const 
 		}
 	}
 	host_find_need(config, is_missing, host, reason);
+	if (reason[0] == '\0' && fact_flag(status_node(model, host), "needed_for_quorum")) {
+		snprintf(reason, sizeof(reason), "the quorum needs its vote");
+	}
 	json_add_text(item, "group", config->dg->name);
 	json_add_text(item, "name", host);
 	json_add_number(item, "disks", disks);

@@ -129,6 +129,8 @@ static void add_cluster(struct json_object *model, const struct status_replies *
 	json_add_bool(cluster, "quorate",
 		      votes_only ? fact_flag(replies->management, "quorate") : state->quorate);
 	json_add_bool(cluster, "votes_only", votes_only);
+	json_add_bool(cluster, "lacks_quorum_device",
+		      fact_flag(replies->management, "lacks_quorum_device"));
 	json_add_bool(cluster, "maintenance", fact_flag(replies->management, "maintenance"));
 	json_add_text(cluster, "fencing", fencing_state(replies));
 	json_add_bool(cluster, "managed", replies->conf.is_managed);
@@ -144,6 +146,16 @@ static bool node_is_silent(const Vx__Reply *storage, uint32_t nodeid)
 	for (size_t i = 0; storage != NULL && i < storage->n_node; i++) {
 		if (storage->node[i]->nodeid == nodeid) {
 			return storage->node[i]->error[0] != '\0';
+		}
+	}
+	return false;
+}
+
+static bool quorum_needs(const struct status_replies *replies, uint32_t nodeid)
+{
+	FACT_FOR_EACH (node, replies->management, "quorum_needs") {
+		if (fact_number(node, "id") == nodeid) {
+			return true;
 		}
 	}
 	return false;
@@ -177,6 +189,10 @@ static void add_nodes(struct json_object *model, const struct status_replies *re
 		json_add_bool(node, "maintenance",
 			      fact_flag(check_managed_node(replies->management, info->name),
 					"maintenance"));
+		json_add_bool(
+			node, "standby",
+			fact_flag(check_managed_node(replies->management, info->name), "standby"));
+		json_add_bool(node, "needed_for_quorum", quorum_needs(replies, info->nodeid));
 		json_add_bool(node, "silent",
 			      member && node_is_silent(replies->storage, info->nodeid));
 		for (size_t k = 0;
@@ -242,6 +258,16 @@ static const char *local_name(const struct status_replies *replies)
 		}
 	}
 	return replies->host;
+}
+
+const struct json_object *status_node(const struct json_object *model, const char *name)
+{
+	FACT_FOR_EACH (node, model, "nodes") {
+		if (fact_is(node, "name", name)) {
+			return node;
+		}
+	}
+	return NULL;
 }
 
 struct json_object *status_model(const struct status_replies *replies)

@@ -26,6 +26,8 @@ void status_add_sites(struct json_object *model, const Vx__Config *config);
 void status_add_hosts(struct json_object *model, const Vx__GroupInfo *info);
 void status_add_problems(struct json_object *model);
 
+/* Returns the item of that node, or NULL. */
+const struct json_object *status_node(const struct json_object *model, const char *name);
 /* Returns the exit code of a monitoring plugin for a health or a severity: 0 to 3. */
 int status_code(const char *health);
 /* Returns a flag for each disk of the group: no member can access it. The caller frees them. */

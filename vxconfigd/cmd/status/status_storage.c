@@ -378,6 +378,7 @@ struct availability *status_availability(const Vx__GroupInfo *info)
 static void add_availability(const struct storage *storage)
 {
 	struct availability *list = status_availability(storage->info);
+	struct availability *recorded = availability_of_volumes(storage->config, NULL);
 
 	for (size_t i = 0; i < storage->config->n_vol; i++) {
 		const Vx__Vol *vol = storage->config->vol[i];
@@ -393,7 +394,13 @@ static void add_availability(const struct storage *storage)
 		    (waits ? volume_is_restoring(vol) : condition == VOLUME_NO_MIRROR)) {
 			json_add_text(volume, "state", "failed");
 		}
+		if (volume_is_stopped(vol) &&
+		    availability_lacks_disks(vol, &list[i], &recorded[i])) {
+			json_add_text(volume, "redundancy", "degraded");
+			json_add_number(volume, "mirrors_up_to_date", 0);
+		}
 	}
+	free(recorded);
 	free(list);
 }
 

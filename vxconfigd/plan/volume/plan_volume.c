@@ -222,6 +222,22 @@ static int make_pace(struct plan_work *work, Vx__Vol *vol)
 	return vol->state == VX__VOL_STATE__VOL_SYNC ? plan_pace(work, vol) : 0;
 }
 
+/* V192: with exported disks a volume gets two mirrors by default, but only if two hosts have disks. */
+static void make_warn_unmirrored(struct plan_work *work, const Vx__Vol *vol, const struct layout *layout)
+{
+	const char *host = NULL;
+
+	for_each_disk (dm, work->after) {
+		host = dm->host[0] != '\0' ? dm->host : host;
+	}
+	if (host != NULL && layout->mirrors == 1 && work->request->n_operand == 2 && work->attrs.nmirror.text == NULL &&
+	    strstr(work->attrs.layout.text ?: "", "nomirror") == NULL) {
+		plan_warn(work, "volume %s has only one mirror, because no host but %s has a disk in the group; "
+				"add a disk of another host, then: vxassist -g %s mirror %s",
+			  vol->name, host, plan_group_name(work), vol->name);
+	}
+}
+
 /* Applies the attributes that do not concern the place of the volume. */
 static int make_finish(struct plan_work *work, Vx__Vol *vol, const struct layout *layout)
 {
@@ -245,6 +261,7 @@ static int make_finish(struct plan_work *work, Vx__Vol *vol, const struct layout
 		plan_zero_add_logs(work);
 	}
 	plan_warn_unlogged(work, vol);
+	make_warn_unmirrored(work, vol, layout);
 	return layout->init == LAYOUT_INIT_ZERO ? plan_zero_begin(work, vol) :
 						  plan_each_part(work, vol, make_pace);
 }
