@@ -102,6 +102,13 @@ inject_now "Corosync ends" lab kill a corosync
 wait_for 10 "... and no longer answers" not on a corosync-cmapctl
 
 echo "# corosync.conf"
+check "the file is put aside" on a mv /etc/corosync/corosync.conf /tmp
+check "the rules on quorum refer to another finding" advises quorum 'See the finding cluster.corosync'
+# Remedy: check_needs: See the finding
+check "... which advises the set-up" advises cluster.corosync 'Set up and start the cluster'
+corosync_has 1
+# Remedy: quorum.config: Add a node
+mends quorum.config 'Add a node: pcs cluster node add' corosync_has 3
 TOTEM='' corosync_has 3
 # Remedy: quorum.config: Set totem.cluster_name
 mends quorum.config 'Set totem.cluster_name' corosync_has 3
@@ -197,3 +204,30 @@ mends sbd.timeouts 'Set the cluster property stonith-timeout=84s' property stoni
 corosync_has 2 "$DEVICE"
 # Remedy: sbd.timeouts: Raise the watchdog time-out
 mends sbd.timeouts 'Raise the watchdog time-out above 30 s' sbd_has SBD_WATCHDOG_TIMEOUT=35
+
+echo "# sbd with a disk"
+check "sbd refers to Corosync" advises sbd.daemon 'See the finding cluster.corosync'
+# Remedy: sbd.daemon: See the finding
+check "... whose finding says what to do" advises cluster.corosync 'Start the cluster'
+sbd_has SBD_WATCHDOG_TIMEOUT=35 SBD_DEVICE=/dev/vxdisk/d1
+check "the watchdog cannot fence beside a disk" advises sbd.self_fencing 'Fence with a fence_sbd resource'
+# Remedy: sbd.self_fencing: Fence with
+check "the disk fences instead" eval 'add "<primitive id=\"sbd\" class=\"stonith\" type=\"fence_sbd\"/>" &&
+	offline crm_attribute --type crm_config --name stonith-watchdog-timeout --delete'
+check_is "... which ends the finding" '' "$(findings sbd.self_fencing)"
+
+echo "# Corosync starts"
+check "the lab's own file is back" on a mv /tmp/corosync.conf /etc/corosync
+# Remedy: check_service: Set up and start the cluster
+# Remedy: check_service: Start the cluster
+check "Corosync is started" on a sh -c 'corosync </dev/null >/dev/null 2>&1'
+wait_for 20 "... which ends the finding" is_ok cluster.corosync
+check "its tool is missing" on a sh -c 'mount --bind /dev/null "$(command -v corosync-cmapctl)"'
+# Remedy: check_service: Install
+mends cluster.corosync 'Install Corosync with its command-line tools' on a sh -c 'umount /usr/sbin/corosync-cmapctl'
+check "vxclustadm cannot be run" on a mount --bind /dev/null /usr/sbin/vxclustadm
+check "the check advises running it by hand" advises cluster.pacemaker 'Run vxclustadm settings by hand'
+# Remedy: check_service: Run vxclustadm settings by hand
+check "... which says why" fails_with 'Permission denied' a sh -c '/usr/sbin/vxclustadm settings pacemaker'
+# Remedy: versions.pacemaker: Install a vxha
+mends versions.pacemaker 'Install a vxha that was built' on a umount /usr/sbin/vxclustadm

@@ -125,8 +125,12 @@ check "c has a folder in the way" on c mkdir -p $DSK/v1
 typed c "vxclustadm startnode"
 wait_for 60 "c is a member" all_members
 wait_for 20 "vxinfo of c shows it" info_is c v1 "Started Unusable"
+check "vxstatus has a remedy" fails_with "Remove the cause, then: vxvol -g $GROUP stop v1" c vxstatus -q
+# Remedy: volume.device: Remove the cause
 check "the folder goes" on c rmdir $DSK/v1
 wait_for 20 "the device comes by itself" devices_on_all $DSK/v1
+check "the rest of the remedy works too" on c sh -ec "vxvol -g $GROUP stop v1; vxvol -g $GROUP start v1"
+wait_for 20 "... and every node has the device" devices_on_all $DSK/v1
 check "vxinfo has nothing to say" info_is c v1 Started
 check "the volume can be used" on c dd if=/dev/zero of=$DSK/v1 bs=4k count=1 oflag=direct conv=notrunc
 check "the maintenance ends" set_maintenance a false

@@ -72,13 +72,18 @@ refused_upgrade c '(a, b|b, a)'
 wait_for 15 "the writers of the others make progress" writers_grow a b
 replace b
 refused_upgrade b a
+check "the check names the older node" output_has "older vxclustd runs on a" on b sh -c 'vxdctl check || true'
 wait_for 15 "the writers of the last one make progress" writers_grow a
+# Remedy: versions.protocol: Upgrade and restart those nodes
+# Remedy: versions.protocol: Run vxdctl upgrade
 replace a
+check "the check advises the last step" output_has "Run vxdctl upgrade" on b sh -c 'vxdctl check || true'
 check "vxdctl -n upgrade says what it would do" output_has "^change  protocol 27->$newest\$" on a vxdctl -n upgrade
 check "... and does nothing" protocol_is 27 a b c
 check "vxdctl upgrade, typed on a slave" output_has "^Cluster running at protocol $newest\$" on "$(slave_nodes | head -n 1)" vxdctl upgrade
 # shellcheck disable=SC2086
 wait_for 10 "all nodes say so" protocol_is "$newest" $NODES
+check "... and the check is content" output_has '^ok +versions.protocol' on b sh -c 'vxdctl check || true'
 for line in 'vxconfigd_vrsn: *1' 'dg_minimum: *1' 'dg_maximum: *1' 'kernel: *1' 'protocol_minimum: *27' \
 	"protocol_maximum: *$newest" "protocol_current: *$newest"; do
 	check "vxdctl support: $line" output_has "^ *$line\$" on a vxdctl support
