@@ -37,7 +37,7 @@
 	X(CONFIG_RESTORED, 18, "the volume was made from a description or a configuration backup")
 
 enum full_copy_cause {
-	FULL_COPY_NONE, /* Only the changes are copied. */
+	FULL_COPY_NONE = 0, /* Only the changes are copied. */
 #define FULL_COPY_ENUM(name, number, text) FULL_COPY_##name = (number),
 	FULL_COPY_CAUSES(FULL_COPY_ENUM)
 #undef FULL_COPY_ENUM
