@@ -17,9 +17,6 @@
 #define LEASE_TRIES 20
 #define LEASE_PAUSE_MS 50
 
-#define VOLUME_OF(member, pointer) \
-	((struct volume *)((char *)(pointer) - offsetof(struct volume, lease.member)))
-
 bool block_lease_is_held(const struct volume *volume)
 {
 	return volume->lease.state != LEASE_NONE && volume->lease.state != LEASE_ASKING;
@@ -66,7 +63,7 @@ static void lease_collect_opens(const struct volume *volume)
 
 static void lease_on_want_sent(struct lane_call *call)
 {
-	struct volume *volume = VOLUME_OF(want_call, call);
+	struct volume *volume = VOLUME_OF(lease.want_call, call);
 
 	volume->lease.want_is_sent = false;
 	lease_tell_fronts(volume);
@@ -110,7 +107,7 @@ static void search_begin(void *ctx);
 
 static void search_on_done(struct gather *gather)
 {
-	struct volume *volume = VOLUME_OF(search.gather, gather);
+	struct volume *volume = VOLUME_OF(lease.search.gather, gather);
 	struct block_lease *lease = &volume->lease;
 	bool used = opens_block_user(&volume->group->iod->opens, volume) != NULL;
 	bool dirty = gather->error != 0 && gather->error != -ENOSYS;
@@ -249,7 +246,7 @@ static void lease_decide(struct volume *volume, int error)
 
 static void lease_on_purged(struct gather *gather)
 {
-	lease_decide(VOLUME_OF(check, gather), gather->error != 0 ? -EIO : 0);
+	lease_decide(VOLUME_OF(lease.check, gather), gather->error != 0 ? -EIO : 0);
 }
 
 static void lease_fail_requests(void *ctx)
@@ -278,7 +275,7 @@ static bool lease_cache_is_dirty(struct volume *volume, int error)
 
 static void lease_on_inspected(struct gather *gather)
 {
-	struct volume *volume = VOLUME_OF(check, gather);
+	struct volume *volume = VOLUME_OF(lease.check, gather);
 	struct block_lease *lease = &volume->lease;
 
 	loop_timer_cancel(&lease->timer);
@@ -324,7 +321,7 @@ static void lease_ask(void *ctx);
 /* udev reads a new device on all nodes at once, so this retries if another node is only asking. */
 static void lease_on_opened(struct opening *opening, int error, const char *reason)
 {
-	struct volume *volume = VOLUME_OF(opening, opening);
+	struct volume *volume = VOLUME_OF(lease.opening, opening);
 	struct block_lease *lease = &volume->lease;
 
 	if (error == -EBUSY && strstr(reason, OPENING_UNDER_WAY) != NULL &&
@@ -385,7 +382,7 @@ static void lease_on_wanted(struct mail *mail)
 static void lease_on_inquired(struct opening *opening, int error, const char *reason)
 {
 	(void)error, (void)reason;
-	lease_tell_fronts(VOLUME_OF(inquiry, opening));
+	lease_tell_fronts(VOLUME_OF(lease.inquiry, opening));
 }
 
 void block_lease_ask_for_open(struct volume *volume)
@@ -469,7 +466,7 @@ static void lease_check(void *ctx);
 
 static void lease_on_yielded(struct lane_call *call)
 {
-	struct volume *volume = VOLUME_OF(yield_call, call);
+	struct volume *volume = VOLUME_OF(lease.yield_call, call);
 	struct block_lease *lease = &volume->lease;
 
 	lease->yield_is_sent = false;
@@ -488,7 +485,7 @@ static void lease_on_yielded(struct lane_call *call)
 
 static void lease_on_checked(struct gather *gather)
 {
-	struct volume *volume = VOLUME_OF(check, gather);
+	struct volume *volume = VOLUME_OF(lease.check, gather);
 	struct block_lease *lease = &volume->lease;
 	char users[VX_REASON_MAX];
 
@@ -566,7 +563,7 @@ static void look_begin(struct volume *volume);
 
 static void look_on_done(struct gather *gather)
 {
-	struct volume *volume = VOLUME_OF(look.gather, gather);
+	struct volume *volume = VOLUME_OF(lease.look.gather, gather);
 
 	volume->lease.look.is_running = false;
 	if (volume->lease.look.is_outdated && !volume->leaving) {

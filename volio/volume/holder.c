@@ -14,9 +14,6 @@
 #define FLUSH_WAIT_MS 1000
 #define NODE_LOST 0 /* in place of the holder's id, until the next view */
 
-#define VOLUME_OF(member, pointer) \
-	((struct volume *)((char *)(pointer) - offsetof(struct volume, holder.member)))
-
 static bool holder_is_self(const struct volume *volume)
 {
 	return cluster_is_self(volume->group->iod->cluster, volume->holder.nodeid);
@@ -109,7 +106,7 @@ static void each_shared(struct iod *iod, void (*fn)(struct volume *volume, void 
 
 static void flushes_on_admitted(struct lane_call *call)
 {
-	volume_busy_end(VOLUME_OF(call, call));
+	volume_busy_end(VOLUME_OF(holder.call, call));
 }
 
 static void flushes_admit(void *ctx)
@@ -139,7 +136,7 @@ static void flushes_follow(struct volume *volume)
 
 static void flushes_on_searched(struct gather *gather)
 {
-	struct volume *volume = VOLUME_OF(search, gather);
+	struct volume *volume = VOLUME_OF(holder.search, gather);
 
 	volume->holder.is_searching = false;
 	holders_announce(volume->group->iod);

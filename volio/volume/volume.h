@@ -70,6 +70,9 @@ struct zero_pass {
 	struct loop_timer timer;
 };
 
+#define VOLUME_OF(member, pointer) \
+	((struct volume *)((char *)(pointer) - offsetof(struct volume, member)))
+
 struct volume {
 	LIST_ENTRY(volume) link, rid_link;
 	struct iod_group *group;
