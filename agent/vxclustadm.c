@@ -17,6 +17,7 @@
 #include "agent/adm/adm_fenced.h"
 #include "agent/adm/adm_leave.h"
 #include "agent/adm/adm_member.h"
+#include "agent/adm/adm_parameters.h"
 #include "agent/adm/adm_query.h"
 #include "agent/adm/adm_refresh.h"
 #include "agent/adm/adm_report.h"
@@ -69,8 +70,12 @@ static const struct adm_verb adm_verb_table[] = {
 	  "print what the resource agents decide by, as key=value lines", 0, 2 },
 	{ "judge", adm_judge, "monitor|start|started|stopped",
 	  "make a decision of the agent vxdg from such lines on standard input", 1, 1 },
+	{ "parameters", adm_parameters, "AGENT",
+	  "check and print the parameters of a resource agent, which are in the environment", 1, 1 },
 	{ "reportfailure", adm_reportfailure, "NODE",
 	  "make Pacemaker monitor vxclust at once on this node, whose name is NODE", 1, 1 },
+	{ "reportrunning", adm_reportrunning, "RESOURCE",
+	  "make Pacemaker record a start of a resource that it has found running, for the agents", 1, 1 },
 	{ "settings", adm_settings, "[--json] [--timeout SECONDS] corosync|pacemaker|management|sbd",
 	  "print the settings that vxdctl check evaluates, as JSON", 1, 1 },
 };

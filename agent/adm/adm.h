@@ -70,6 +70,7 @@ typedef int adm_verb_fn(const struct adm_options *options, int count, char **wor
 	X(COVERAGE_UNKNOWN, 2042, "device %s is not known on this node (vxdisk list shows the devices)") \
 	X(COVERAGE_COROSYNC, 2043, "cannot read the cluster's name and nodes from Corosync") \
 	X(REPORT, 2050, "Pacemaker has not taken the failure of resource %s, so its next monitor will find it: %s") \
+	X(REPORT_RUNNING, 2051, "Pacemaker has not recorded a start of resource %s, so the next edit may restart it: %s") \
 	X(OUTPUT, 2023, "cannot write the output: %s")
 
 enum adm_message {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vxclustadm reportfailure (R50). */
+/* vxclustadm reportfailure (R50) and reportrunning. */
 #include "agent/adm/adm_report.h"
 
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -10,9 +12,12 @@
 #include "agent/pacemaker/cib_tree.h"
 #include "agent/pacemaker/executor.h"
 #include "agent/pacemaker/instance.h"
+#include "base/facts.h"
 #include "base/process/capture.h"
 #include "base/timeouts.h"
 
+#define PARAMETER_PREFIX "OCF_RESKEY_"
+#define META_PREFIX PARAMETER_PREFIX "CRM_meta_"
 #define START_POLL_US 500000
 #define START_POLLS_MAX 20
 
@@ -81,4 +86,37 @@ int adm_reportfailure(const struct adm_options *options, int count, char **word)
 		xmlFreeDoc(document);
 		usleep(START_POLL_US);
 	}
+}
+
+/* The input is an environment, with a null byte after each variable. */
+static struct json_object *report_read_parameters(FILE *in)
+{
+	struct json_object *parameters = facts_new();
+	char *variable = NULL;
+	size_t size = 0;
+
+	while (getdelim(&variable, &size, '\0', in) > 0) {
+		char *equals = strchr(variable, '=');
+
+		if (equals != NULL &&
+		    strncmp(variable, PARAMETER_PREFIX, strlen(PARAMETER_PREFIX)) == 0 &&
+		    strncmp(variable, META_PREFIX, strlen(META_PREFIX)) != 0) {
+			*equals = '\0';
+			json_object_object_add(parameters, variable + strlen(PARAMETER_PREFIX),
+					       json_object_new_string(equals + 1));
+		}
+	}
+	free(variable);
+	return parameters;
+}
+
+int adm_reportrunning(const struct adm_options *options, int count, char **word)
+{
+	struct json_object *parameters = report_read_parameters(stdin);
+	const int error = executor_record_reload(word[0], parameters);
+
+	(void)options;
+	(void)count;
+	json_object_put(parameters);
+	return error == 0 ? 0 : adm_error(ADM_REPORT_RUNNING, word[0], strerror(-error));
 }

@@ -126,6 +126,13 @@ uint32_t cib_duration_s(const char *text)
 	return seconds < CIB_DURATION_MAX_S ? (uint32_t)seconds : CIB_DURATION_MAX_S;
 }
 
+bool cib_duration_is_below_second(const char *text)
+{
+	uint64_t us = 0;
+
+	return cib_plain_duration(text, &us) && us < US_PER_S;
+}
+
 static void cib_parse_nodes(const char *xml, struct cib *cib)
 {
 	for (const char *at = strstr(xml, "<node ");

@@ -53,6 +53,7 @@ bool cib_stops_without_quorum(const char *xml);
 
 /* A duration in one of Pacemaker's forms, rounded up to whole seconds. 0: not a duration. */
 uint32_t cib_duration_s(const char *text);
+bool cib_duration_is_below_second(const char *text);
 /* Pacemaker's words for a boolean, in any case. Another word is neither. */
 bool cib_is_true(const char *value);
 bool cib_is_false(const char *value);

@@ -21,13 +21,10 @@ static void executor_on_event(lrmd_event_data_t *event)
 	}
 }
 
-/*
- * Pacemaker forgets a failure whose parameters are not the configured ones. It leaves the interval
- * out of that comparison, and without an interval the agent would take the action for a probe.
- */
-static lrmd_key_value_t *executor_parameters(struct json_object *parameters)
+/* Pacemaker compares the parameters with the configured ones, but leaves out meta attributes. */
+static lrmd_key_value_t *executor_parameters(struct json_object *parameters, const char *meta)
 {
-	lrmd_key_value_t *list = lrmd_key_value_add(NULL, "CRM_meta_interval", "1");
+	lrmd_key_value_t *list = lrmd_key_value_add(NULL, meta, "1");
 
 	json_object_object_foreach(parameters, name, value)
 	{
@@ -36,6 +33,7 @@ static lrmd_key_value_t *executor_parameters(struct json_object *parameters)
 	return list;
 }
 
+/* Without an interval the agent would take the action for a probe. */
 int executor_monitor(const char *resource, struct json_object *parameters)
 {
 	struct pollfd event = { .fd = -1, .events = POLLIN };
@@ -47,14 +45,34 @@ int executor_monitor(const char *resource, struct json_object *parameters)
 	awaited_call = 0;
 	if (api->cmds->connect(api, "vxclustadm", &event.fd) == 0) {
 		api->cmds->set_callback(api, executor_on_event);
-		awaited_call = api->cmds->exec(api, resource, "monitor", NULL, 0, VX_MONITOR_NOW_MS,
-					       0, lrmd_opt_none, executor_parameters(parameters));
+		awaited_call = api->cmds->exec(
+			api, resource, "monitor", NULL, 0, VX_MONITOR_NOW_MS, 0, lrmd_opt_none,
+			executor_parameters(parameters, "CRM_meta_interval"));
 	}
 
 	const bool is_taken = awaited_call > 0;
 
 	while (awaited_call > 0 && poll(&event, 1, VX_MONITOR_NOW_MS) > 0 && lrmd_dispatch(api)) {
 	}
+	lrmd_api_delete(api);
+	return is_taken ? 0 : -ENOTCONN;
+}
+
+int executor_record_reload(const char *resource, struct json_object *parameters)
+{
+	lrmd_t *api = lrmd_api_new();
+	int fd = -1;
+
+	if (api == NULL) {
+		return -ENOMEM;
+	}
+
+	const bool is_taken =
+		api->cmds->connect(api, "vxclustadm", &fd) == 0 &&
+		api->cmds->exec(api, resource, "reload-agent", NULL, 0, VX_MONITOR_NOW_MS, 0,
+				lrmd_opt_none,
+				executor_parameters(parameters, "CRM_meta_vxha_record_only")) > 0;
+
 	lrmd_api_delete(api);
 	return is_taken ? 0 : -ENOTCONN;
 }

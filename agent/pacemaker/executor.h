@@ -13,4 +13,10 @@ struct json_object;
  */
 int executor_monitor(const char *resource, struct json_object *parameters);
 
+/*
+ * Queues a reload-agent that changes nothing, and which the controller records as a start. It does
+ * not wait, because the caller is an action of the same resource. The results are the same.
+ */
+int executor_record_reload(const char *resource, struct json_object *parameters);
+
 #endif

@@ -307,9 +307,11 @@ copies_online() {
 }
 
 # OPERATION INTERVAL EXIT-CODE NODE of what Pacemaker did with the group, the last of each kind; while one is under way its code is 193.
+# The start that the agent has had recorded after a probe belongs to no transition, has not run, and is left out.
 operations() {
 	on a cibadmin --query --xpath "//lrm_resource[@id='vxdg-$GROUP']" |
-		sed -nE 's/.*<lrm_rsc_op .* operation="([a-z]+)" .* on_node="([^"]*)" .* rc-code="([0-9]+)" .* interval="([0-9]+)".*/\1 \4 \3 \2/p'
+		sed -nE '/ operation="start" .* transition-key="[0-9]+:-1:/d
+			s/.*<lrm_rsc_op .* operation="([a-z]+)" .* on_node="([^"]*)" .* rc-code="([0-9]+)" .* interval="([0-9]+)".*/\1 \4 \3 \2/p'
 }
 
 fenced_more_than() {

@@ -7,6 +7,8 @@
 set -u
 # shellcheck source=tests/ocf/lib.sh
 . "${0%/*}/lib.sh"
+# shellcheck source=tests/ocf/editslib.sh
+. "$here/editslib.sh"
 
 agents="vxclust vxdg vxvol vxtape"
 
@@ -74,6 +76,21 @@ actions_exist() {
 	fi
 }
 
+# vxclustadm knows each parameter, and takes those for names of objects that are not reloadable.
+helper_agrees() {
+	# shellcheck disable=SC2046 # a list of assignments
+	env $(xpath "$1" '//parameter/@name' | sed 's/.*/OCF_RESKEY_&=:/') "$REAL_VXCLUSTADM" parameters "$1" >"$work/said" || return
+	equal reloadable "$(sed -n 's/^wrong=\([a-z_]*\):.*/\1/p' "$work/said")" "$(xpath "$1" '//parameter[@reloadable=1]/@name')" &&
+		equal others "$(sed -n 's/^invalid=\([a-z_]*\):.*/\1/p' "$work/said")" "$(xpath "$1" '//parameter[not(@reloadable=1)]/@name')"
+}
+
+# test-agent-edits.sh compares the same lists with what Pacemaker does, but has no tape drive.
+manuals_agree() {
+	restarting=$(xpath "$1" '//parameter[not(@reloadable=1)]/@name' | xargs)
+	equal "the manual page" "$(restarting_in_manual_page "$tree" "$1")" "$restarting" &&
+		equal "the guide" "$(restarting_in_guide "$tree" "$1")" "$restarting"
+}
+
 # pcs takes these as they are.
 timeouts_suffice() {
 	for action in start stop; do
@@ -96,6 +113,8 @@ for agent in $agents; do
 	check "$agent: valid metadata" valid "$agent"
 	check "$agent: metadata without root, programs and cluster" nothing_needed "$agent"
 	check "$agent: defaults in code and metadata agree" defaults_agree "$agent"
+	check "$agent: vxclustadm knows its parameters" helper_agrees "$agent"
+	check "$agent: the manuals list the parameters that are not reloadable" manuals_agree "$agent"
 	check "$agent: its actions exist" actions_exist "$agent"
 	check "$agent: time-outs and intervals" timeouts_suffice "$agent"
 done

@@ -585,6 +585,20 @@ validate() {
 	OCF_RESKEY_volumes='*' run vxdg validate-all 6 "volumes: '*'"
 }
 
+spellings() {
+	member
+	OCF_RESKEY_activation=Shared-Read OCF_RESKEY_volumes=' v1,v2, ' OCF_RESKEY_start_volumes=Y run vxdg start 0 &&
+		called "vxdg -g data set activation=sr" && called "vxvol -g data start v2"
+}
+
+during_installation() {
+	member
+	run vxdg start 0 && recurring && : >"$FAKE/old" || return
+	OCF_RESKEY_CRM_meta_timeout=6000 run vxdg monitor 1 "unknown verb" || return
+	(sleep 2 && rm "$FAKE/old") &
+	run vxdg monitor 0
+}
+
 awaits_devices() {
 	member
 	echo missing_devices=vol1 >"$FAKE/keys"
@@ -648,5 +662,7 @@ check "without the programs: not running, not installed" not_installed
 check "a promotable clone has exclusive-write while it is promoted" roles
 check "a start ends when the devices exist" awaits_devices
 check "validate-all" validate
+check "values may be spelt in other ways" spellings
+check "a monitor waits until the installation has replaced vxclustadm too" during_installation
 check "unknown actions" unknown_action
 finish

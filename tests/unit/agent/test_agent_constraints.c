@@ -92,6 +92,9 @@ static const struct {
 	{ DG_WITH(PAIR("start_volumes", "True") PAIR("private", "OFF") PAIR("volumes", " a, b ") PAIR("trace_ra", "1")), "" },
 	{ DG_WITH(PAIR("activation", "rw") PAIR("io_test", "a;b") PAIR("private", "ture")), "activation io_test private" },
 	{ CVM_WITH(PAIR("join_timeout", "500ms")), "join_timeout" },
+	{ CVM_WITH(PAIR("join_timeout", "PT3M")), "" },
+	{ DG_WITH(PAIR("activation", "SW")), "" },
+	{ DG_WITH(PAIR("activation", "shared-write")), "" },
 	{ DG_WITH(PAIR("privat", "1")), "?privat" },
 	{ PRIMITIVE("v", "vxha", "vxvol", PAIR("diskgroup", "-x")), "diskgroup volume" },
 	{ "<primitive id='v' provider='vxha' type='vxdg'><instance_attributes id-ref='s'/></primitive>"
