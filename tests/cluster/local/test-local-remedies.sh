@@ -69,8 +69,10 @@ wait_for 30 "the check names the cleanup" advises a 'crm_mon -1 says why. Mend i
 # Remedy: fencing.devices: crm_mon -1 says why
 wait_for 30 "Pacemaker has given up" on a crm_resource --wait --timeout 10s
 check "the agent is mended" on_all umount /usr/sbin/fence_vxlab
-check "the cleanup is typed" on a sh -ec 'crm_mon -1; crm_resource --cleanup --resource fence'
-wait_for 30 "... which ends the finding" is_ok a fencing.devices
+check "Pacemaker says why" output_has 'fence.*(start|Stopped)' on a crm_mon -1
+# A start right after a failure can still fail, because the fencer has not registered the device again.
+wait_for 90 "the cleanup ends the finding" eval 'on a sh -c "crm_resource --cleanup --resource fence &&
+	crm_resource --wait --timeout 20s" && on a crm_mon -1 | grep "fence.*Started" && is_ok a fencing.devices'
 
 echo "# cables and disks"
 inject "the data cable of b is pulled" lab cut-data b
