@@ -213,7 +213,7 @@ roles() {
 	ln -s /bin/true "$work/node/bin/crm_attribute"
 	run vxdg promote 3 || return
 	export OCF_RESKEY_activation=ew OCF_RESKEY_CRM_meta_clone_max=3 OCF_RESKEY_CRM_meta_promoted_max=2
-	run vxdg start 2 "is for one node" || return
+	run vxdg start 2 "is for one node" && run vxdg promote 2 "is for one node" || return
 	OCF_RESKEY_CRM_meta_promoted_max=1
 	run vxdg start 0 && called "vxdg -g data set activation=sr" && recurring && run vxdg monitor 0 &&
 		run vxdg promote 0 && called "vxdg -g data set activation=ew" && run vxdg monitor 8 &&
