@@ -386,6 +386,22 @@
 	X(V157_SOURCE, "only a volume without a data plex takes a plex as its content") \
 	X(D44_GUARD, "vxconfigd writes no copy on a disk whose lease it has lost") \
 	X(R55_STOP, "the I/O of a member without quorum fails when Pacemaker waits for a stop") \
+	X(R36_NAME, "the export of a dead disk ends when a new one gets its name") \
+	X(R32_SITE, "a host does not wait for the resync of a site that cannot return") \
+	X(T14_NEWEST, "the member that remembers the newest configuration of a disabled group becomes master") \
+	X(V77_FULL, "no plex is reattached on a disk that has no room for its heartbeat") \
+	X(V55_VIEW, "a failed request waits for the confirmation of an outage also after a long reconfiguration") \
+	X(V214_BLIND, "an origin does not wait for a cache that no node reaches") \
+	X(D22_RESTARTED, "a member whose vxconfigd has restarted goes on with half of the copies") \
+	X(R56_WATCH, "vxclustd kills a daemon that hangs") \
+	X(D71_HALF, "half of the copies start a group if all nodes are members") \
+	X(D71_REMEMBER, "each of those nodes must remember the group") \
+	X(D71_ALL, "no node of the cluster may be missing for that") \
+	X(D72_OUTDATED, "a forced import is refused on disks that are known to be out of date") \
+	X(D72_CHOSEN, "a chosen side overrides what the nodes remember, also in a disabled group") \
+	X(D48_FULL, "a disk without room for its copy counts as one that refuses writes") \
+	X(V55_VOLUME, "a volume waits for its last mirror, although other disks of its group are there") \
+	X(V7_OUTAGE, "a held write waits for its detach as long as for an outage") \
 	X(T45_JOIN, "a group that has a resource is off on a node that joins") \
 	X(T45_IMPORT, "such a group is off on all nodes after an import") \
 	X(T45_KEEP, "a member keeps its mode of such a group when its vxconfigd has lost its runtime state") \

@@ -37,7 +37,9 @@
  *     16 s   still there (a start that waits for us holds up Pacemaker's policy): the fencer is
  * told +x s   fencing; Corosync tells the loss, the round begins again without it
  *
- * A vxiod hangs at 0, or waits for a disk that does. Its vxclustd lives and says BUSY, so nobody calls
+ * A vxiod that hangs is killed by its vxclustd after VX_IOD_SILENT_MS (R56), and its node aborts.
+ *
+ * A vxiod waits for a disk that hangs at 0. Its vxclustd lives and says BUSY, so nobody calls
  * it mute; it ends itself, and does not wait for that vxiod a second time (R13).
  *
  *      0 s   somebody joins or is lost: RSTART; step 1 of the hung one does not end
@@ -96,7 +98,10 @@
 #define VX_CIB_WATCH_MS 2000	/* the fencing helper looks whether that copy has changed */
 #define VX_COVERAGE_MS 13000	/* vxclustadm coverage: above VX_DISK_ANSWER_MS, below VX_VOTE_MS */
 #define VX_SAFETY_MS 20000	/* + S: vxiod kills a vxclustd that has not answered for so long (R29) */
-#define VX_SAFETY_TICK_MS 5000
+#define VX_SAFETY_TICK_MS 5000	/* ... between two signs of life of vxiod, and of vxconfigd (R56) */
+#define VX_WATCH_TICK_MS 1000
+#define VX_IOD_SILENT_MS 20000	   /* R56: vxclustd kills a vxiod that has sent nothing for so long, */
+#define VX_CONFIGD_SILENT_MS 40000 /* ... and a vxconfigd */
 #define VX_MEMBER_PROBE_MS 1000 /* R40: the least time between two rounds of probes through Corosync */
 #define VX_MEMBER_SLACK_MS 2000 /* ... and what a new ring may take after the stall */
 #define VX_FENCED_DRAIN_MS 500	/* a node that is fenced and runs on resets itself if its writes last longer */
@@ -187,7 +192,7 @@
 #define VX_COPY_SILENT_MS 5000	 /* ... and of its disk's silence, once a majority has answered (D57) */
 #define VX_COPY_SLOW_MS 50000	 /* ... and of a change on disks that answer slowly (D58); below VX_PARK_MS */
 #define VX_SILENCE_POLL_MS 250	 /* a scan or a write of the copies looks at the clocks of its disks */
-#define VX_PARK_MS 60000	 /* a write waits for its plex's detach: > VX_VOTE_MS + VX_ACK_MS; + S */
+#define VX_PARK_MS 60000	 /* a write waits for its plex's detach: > VX_VOTE_MS + VX_ACK_MS; + S + outage_wait_s */
 #define VX_POOL_WAIT_MS 60000	 /* V62: a mirror or a snapshot waits for space in a full pool */
 #define VX_LOCAL_MS 5000	 /* writes fail here since one plex did, and on no other node; then one tries again */
 #define VX_DISTRUST_MS 10000	 /* V212: a plex that has failed a write and is not detached is read again */
@@ -262,6 +267,8 @@
 #define VX_ORDER(shorter, longer, why) _Static_assert((shorter) < (longer), why)
 
 VX_ORDER(3 * VX_BUSY_MS, VX_MUTE_MS, "one late message is no silence");
+VX_ORDER(3 * VX_SAFETY_TICK_MS, VX_IOD_SILENT_MS, "one late sign of life is no hang");
+VX_ORDER(VX_IOD_SILENT_MS, VX_STEP_STALL_MS, "a hung vxiod is ended before its node is fenced for it");
 VX_ORDER(VX_STEP_PROGRESS_MS, VX_CONFIGD_HANG_MS, "a vxconfigd that works does not count as hung");
 VX_ORDER(2 * VX_CONFIGD_HANG_MS, VX_STEP_STALL_MS, "a hung vxconfigd is replaced before its node aborts");
 VX_ORDER(VX_PROGRESS_MS, VX_STEP_STALL_MS, "vxiod reports progress before its step counts as stalled");

@@ -109,6 +109,12 @@ struct node_fencer_sync {
 	struct loop_timer timer;
 };
 
+struct node_watch {
+	struct loop_timer timer;
+	pid_t pid[NODE_CLIENTS]; /* that sends signs of life; 0: none does */
+	uint32_t silent_ms[NODE_CLIENTS];
+};
+
 struct node_lease {
 	struct member_lease core;
 	uint64_t serial; /* of the last probe */
@@ -196,6 +202,7 @@ struct node {
 	struct fence *fence;
 	struct node_fencer_sync fencer_sync;
 	struct node_lease lease;
+	struct node_watch watch;
 	struct node_fenced fenced;
 	struct node_no_quorum no_quorum;
 	struct node_uncovered uncovered;
@@ -285,6 +292,9 @@ void node_fencer_sync_begin(struct node *node, uint64_t token);
 void node_fencer_sync_delivered(struct node *node, uint64_t serial);
 /* True if the reply to that query must not count. */
 bool node_fencer_sync_stalled(const struct node *node, uint64_t token);
+
+/* node_watch.c (R56) */
+void node_watch_hear(struct node *node, enum node_client client, const Vx__Ipc *msg);
 
 /* node_lease.c (R40) */
 void node_lease_on_view(struct node *node);

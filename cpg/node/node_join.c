@@ -146,6 +146,7 @@ void node_corosync_close(struct node *node)
 	loop_timer_cancel(&node->shutdown_timer);
 	loop_timer_cancel(&node->fencer_sync.timer);
 	node_lease_end(node);
+	loop_timer_cancel(&node->watch.timer);
 	node->cfg = NULL;
 	node->cpg = NULL;
 	node->quorum = NULL;

@@ -419,6 +419,7 @@ Vx__View *packet_view_make(const struct view *view, const struct packet_names *n
 			(char *)(uintptr_t)names->name(names->ctx, view->leaver[i].nodeid);
 	}
 	parts->view.self = self;
+	parts->view.has_all_nodes = view->member_count == names->count;
 	parts->view.cluster = (char *)(uintptr_t)cluster;
 	return &parts->view;
 }

@@ -46,6 +46,7 @@ struct packet_names {
 	const char *(*name)(void *ctx, uint32_t nodeid);
 	const char *(*addr)(void *ctx, uint32_t nodeid);
 	void *ctx;
+	size_t count; /* of Corosync's nodes */
 };
 Vx__View *packet_view_make(const struct view *view, const struct packet_names *names, uint32_t self,
 			   const char *cluster);

@@ -17,7 +17,11 @@ static const struct wait_row {
 	bool needs_view; /* What follows the wait is decided by the cluster. */
 } rows[] = {
 	[WAIT_TRANSFER] = { .io_timeouts = 1 },
-	[WAIT_DETACH] = { .fixed_ms = VX_PARK_MS, .stalls = 2, .needs_view = true },
+	[WAIT_DETACH] = { .fixed_ms = VX_PARK_MS,
+			  .stalls = 2,
+			  .spans_outage = true,
+			  .needs_view = true },
+	[WAIT_ZEROES] = { .fixed_ms = VX_PARK_MS, .stalls = 2, .needs_view = true },
 	[WAIT_SPACE] = { .fixed_ms = VX_POOL_WAIT_MS, .needs_view = true },
 	[WAIT_CONFIRMATION] = { .fixed_ms = VX_OUTAGE_DOUBT_MS, .stalls = 1, .needs_view = true },
 	[WAIT_RETURN] = { .fixed_ms = VX_OUTAGE_AFTER_MS, .stalls = 1 },
@@ -35,6 +39,8 @@ static const struct wait_row {
 uint64_t io_wait_limit_ms(enum io_wait wait, struct wait_terms terms)
 {
 	const struct wait_row *row = &rows[wait];
+	const bool spans_outage =
+		row->spans_outage && !(wait == WAIT_DETACH && LIFE_MUTANT(V7_OUTAGE));
 
 	if ((row->io_timeouts > 0 && terms.io_ms == 0) ||
 	    (row->needs_view && terms.awaits_view && !LIFE_MUTANT(V207_EXPIRE))) {
@@ -42,5 +48,5 @@ uint64_t io_wait_limit_ms(enum io_wait wait, struct wait_terms terms)
 	}
 	return row->fixed_ms + (uint64_t)row->stalls * terms.stall_ms +
 	       (uint64_t)row->io_timeouts * MAX(terms.io_ms, row->least_io_ms) +
-	       (row->spans_outage ? terms.outage_ms : 0);
+	       (spans_outage ? terms.outage_ms : 0);
 }

@@ -12,6 +12,7 @@
 enum io_wait {
 	WAIT_TRANSFER,	    /* V54: the answer of a disk, while another plex could serve */
 	WAIT_DETACH,	    /* V7: the detach of a plex that has failed a write */
+	WAIT_ZEROES,	    /* V240: a write to new space, for its zeroing */
 	WAIT_SPACE,	    /* V62: space in a full pool, for a mirror or a snapshot's store */
 	WAIT_CONFIRMATION,  /* V55: the first word of the nodes that all disks are away */
 	WAIT_RETURN,	    /* ... the next such word, or the last disks */

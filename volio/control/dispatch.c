@@ -211,7 +211,7 @@ static void control_local(struct iod *iod, uint64_t asker, const Vx__Ipc *reques
 		iod_volume(iod, request->iod_local->dgid, request->iod_local->vol_rid);
 
 	if (volume != NULL) {
-		volume_fail_writes(volume);
+		volume_fail_writes(volume, request->iod_local->is_blind);
 	}
 	control_answer(iod->control, asker, request->cookie, 0, NULL);
 }

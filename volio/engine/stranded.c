@@ -38,6 +38,12 @@ static bool stranded_may_wait(const struct io_request *request)
 	if (stranded_is_cut_off(request)) {
 		return stranded_within(vio, request->troubled_us, vio_wait_limit_ms(vio, WAIT_OUTAGE));
 	}
+	/* Nobody could confirm an outage while the view was closed. */
+	if (stranded_within(vio, vio->closed_us, vio_wait_limit_ms(vio, WAIT_CONFIRMATION)) &&
+	    stranded_within(vio, request->troubled_us, vio_wait_limit_ms(vio, WAIT_OUTAGE)) &&
+	    request->troubled_us <= vio->closed_us && !LIFE_MUTANT(V55_VIEW)) {
+		return true;
+	}
 	return (vio->awaits_view || !stranded_within(vio, vio->gave_up_us, VX_OUTAGE_AFTER_MS)) &&
 	       stranded_within(vio, request->troubled_us,
 			       vio_wait_limit_ms(vio, stranded_has_outage(vio) ? WAIT_OUTAGE : WAIT_CONFIRMATION));
@@ -102,6 +108,7 @@ void stranded_tick(struct vio *vio)
 	struct io_request_list again = TAILQ_HEAD_INITIALIZER(again);
 	struct io_request *request;
 
+	vio->closed_us = (vio->hold & VIO_HOLD_CLUSTER) != 0 ? vio->lane->now_us : vio->closed_us;
 	vio->shown_stranded = !TAILQ_EMPTY(&vio->stranded);
 	if (vio->shown_stranded || (vio->outage_ms != 0 && !TAILQ_EMPTY(&vio->parked) && vio->conf->upper_rid == 0)) {
 		io_trouble(vio, TROUBLE_STRANDED, NULL, 0, 0, 0);

@@ -199,6 +199,7 @@ struct vio {
 	uint32_t outage_ms;		/* so long a request waits for the disks (V55); the same */
 	bool awaits_space; /* V62: held writes run again at the next tick */
 	uint64_t full_since_ms, full_until_ms;
+	uint64_t closed_us;		/* when a reconfiguration last held the gate */
 	uint64_t outage_us, gave_up_us; /* when they were last known to be away; one waited in vain */
 	uint64_t stranded_us;		/* V207: when a request was last queued after an error */
 	uint64_t cut_off_us;		/* V200: when a host was last seen to be unreachable */

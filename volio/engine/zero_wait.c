@@ -119,7 +119,7 @@ void zero_wait_retry(struct vio *vio)
 void zero_wait_tick(struct vio *vio)
 {
 	const uint64_t limit_ms =
-		vio->has_zero_timeout ? AGAIN_MS : vio_wait_limit_ms(vio, WAIT_DETACH);
+		vio->has_zero_timeout ? AGAIN_MS : vio_wait_limit_ms(vio, WAIT_ZEROES);
 	const bool is_stalled = !TAILQ_EMPTY(&vio->zero_waiting) && !vio->awaits_view;
 
 	if (vio->hold != 0) {

@@ -92,6 +92,9 @@ static void probe_send(struct instant *instant, uint64_t offset, uint64_t length
 static bool volume_is_out_of_reach(const struct instant *instant, uint64_t rid)
 {
 	const struct iod_group *group = iod_group(instant->iod, instant->dgid);
+	/* V214: all nodes may be blind, so that counts only until an outage would be known. */
+	const bool is_young =
+		clock_ms() - (instant->session.failing_ms ?: clock_ms()) < VX_OUTAGE_AFTER_MS;
 	bool is_refused = false, is_cut_off = false;
 
 	for (const struct volume *volume = group != NULL ? LIST_FIRST(&group->volumes) : NULL;
@@ -101,7 +104,8 @@ static bool volume_is_out_of_reach(const struct instant *instant, uint64_t rid)
 		if (conf->rid != rid && conf->upper_rid != rid) {
 			continue;
 		}
-		is_refused |= clock_ms() < volume->fails_writes_ms;
+		is_refused |= clock_ms() < volume->fails_writes_ms ||
+			      (clock_ms() < volume->blind_ms && is_young);
 		for (uint32_t i = 0; i < conf->disks; i++) {
 			is_cut_off |=
 				conf->disk[i]->remote != NULL && conf->disk[i]->remote->is_cut_off;

@@ -49,7 +49,7 @@ static bool control_handle_conflict(struct volume *volume, int error)
 	if (volume->group->shared) {
 		cluster_abort_on_conflict(iod->cluster, reason);
 	} else if (!volume->leaving) {
-		volume_fail_writes(volume);
+		volume_fail_writes(volume, false);
 	}
 	return true;
 }

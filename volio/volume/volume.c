@@ -534,9 +534,9 @@ bool volume_is_overdue(const struct volume *volume)
 	return volume->vio->shown_overdue > 0 || volume->maps_overdue > 0;
 }
 
-void volume_fail_writes(struct volume *volume)
+void volume_fail_writes(struct volume *volume, bool is_blind)
 {
-	volume->fails_writes_ms = clock_ms() + VX_LOCAL_MS + VX_DRL_TICK_MS;
+	*(is_blind ? &volume->blind_ms : &volume->fails_writes_ms) = clock_ms() + VX_LOCAL_MS + VX_DRL_TICK_MS;
 	volume_call(volume, gate_run_fail_writes, 0, 0, NULL);
 }
 

@@ -78,6 +78,7 @@ struct volume {
 	struct iod_group *group;
 	struct volconf *conf;
 	struct vio *vio;
+	uint64_t blind_ms;	  /* the same as the next, because this node reaches no plex */
 	uint64_t fails_writes_ms; /* V37: until then it may fail this node's writes without trying them */
 	uint32_t holds;	       /* enum vio_hold: sent to the lane */
 	uint64_t *map;	       /* recovery map as this node knows it; NULL: one plex, or not read */
@@ -179,8 +180,8 @@ void volume_prepare_point(struct volume *volume, struct gather *gather);
 bool volume_is_equal(const struct volume *volume);
 /* V54: may a transfer that was given up still happen? */
 bool volume_is_overdue(const struct volume *volume);
-/* V37: what is parked fails, and writes for VX_LOCAL_MS. */
-void volume_fail_writes(struct volume *volume);
+/* V37: what is parked fails, and writes for VX_LOCAL_MS. is_blind: because this node reaches no plex. */
+void volume_fail_writes(struct volume *volume, bool is_blind);
 /* No node sees a disk of its group just now (V55). */
 void volume_outage(struct volume *volume);
 /* Text on the slowest request in flight, or "": from what the lane said last; asks it again. */

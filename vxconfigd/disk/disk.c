@@ -175,6 +175,13 @@ bool disk_is_writable(void *ctx, const char *diskid)
 	return disk != NULL && (disk->refuses_until_ms <= clock_ms() || LIFE_MUTANT(D48_REFUSAL));
 }
 
+bool disk_is_full(const struct disk_set *set, const char *diskid)
+{
+	const struct disk *disk = disk_by_id(set, diskid);
+
+	return disk != NULL && disk->is_full;
+}
+
 bool disk_is_worth_a_write(void *ctx, const char *diskid)
 {
 	const struct disk *disk = disk_by_id(ctx, diskid);
@@ -196,7 +203,8 @@ void disk_note_write(struct disk_set *set, const char *diskid, int error)
 	if (disk != NULL) {
 		disk->is_full = error == -ENOSPC;
 	}
-	if (disk != NULL && (error == 0 || error == -VX_E_OWNER || disk_error_is_refusal(error))) {
+	if (disk != NULL && (error == 0 || error == -VX_E_OWNER || disk_error_is_refusal(error) ||
+			     (error == -ENOSPC && !LIFE_MUTANT(D48_FULL)))) {
 		disk->refuses_until_ms = error == 0 ? 0 : clock_ms() + VX_REFUSAL_MS;
 	}
 }

@@ -105,6 +105,8 @@ bool disk_is_writable(void *ctx, const char *diskid);
 bool disk_is_worth_a_write(void *ctx, const char *diskid);
 /* D48: returns true for the error of a write that the device has refused. */
 bool disk_error_is_refusal(int error);
+/* D59: its last write of a label, a copy or a heartbeat has failed for lack of space. */
+bool disk_is_full(const struct disk_set *set, const char *diskid);
 /* D48: records the result of a write of metadata. */
 void disk_note_write(struct disk_set *set, const char *diskid, int error);
 /* Is it seen, or on a device that does not answer? ctx is the set. */

@@ -162,7 +162,12 @@ static bool export_is_over(const struct disk_set *set, const Vx__Export *export)
 	for (size_t i = 0; i < set->count; i++) {
 		const struct disk *disk = set->disk[i];
 
-		if (strcmp(disk->udid, export->udid) == 0 &&
+		const char *slash = strrchr(disk->device, '/');
+		const bool has_its_name =
+			!path_is_remote(disk->path) && !LIFE_MUTANT(R36_NAME) &&
+			strcmp(slash != NULL ? slash + 1 : disk->device, export->device) == 0;
+
+		if ((strcmp(disk->udid, export->udid) == 0 || has_its_name) &&
 		    (disk->error == 0 || disk->error == -VX_E_NOTFOUND ||
 		     disk->error == -VX_E_COPY || disk->error == DISK_ERROR_OFFLINE)) {
 			return strcmp(disk->read_label.diskid, export->diskid) != 0;

@@ -198,7 +198,7 @@ void group_resume_pending(struct group *group);
 bool group_is_loading(const struct configd *configd, uint64_t serial);
 uint64_t group_load_serial(const struct configd *configd); /* of the last load */
 /* V37: this node reaches less of the volume than others. Its writes fail for a while, its plexes stay. */
-void iod_fail_writes(struct configd *configd, const char *dgid, uint64_t vol_rid);
+void iod_fail_writes(struct configd *configd, const char *dgid, uint64_t vol_rid, bool is_blind);
 /* A vxiod that did not take it tells of its trouble again. */
 void event_on_told(void *ctx, int error, const char *reason, const Vx__Ipc *answer);
 

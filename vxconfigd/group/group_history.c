@@ -10,6 +10,8 @@
 #include "base/id.h"
 #include "base/log.h"
 #include "base/mutant.h"
+#include "base/text.h"
+#include "vxconfigd/metadata/group/missing_hosts.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/disk/disk_history.h"
@@ -114,6 +116,38 @@ bool group_history_is_old_side(const struct configd *configd, const Vx__Config *
 		}
 	}
 	return false;
+}
+
+void group_history_offer_choice(const struct configd *configd, const Vx__Config *config,
+				const char *node, char *out_reason)
+{
+	for_each_disk (dm, config) {
+		if (dm->nconfig && disk_is_seen(configd->disks, dm->diskid)) {
+			text_append(
+				out_reason, VX_REASON_MAX,
+				"; only if those data are gone for good, give up the last writes "
+				"of node %s: vxdg %s-o selectcp=%s import %s",
+				node, config->dg->shared ? "-s " : "", dm->name, config->dg->name);
+			return;
+		}
+	}
+}
+
+bool group_history_is_outdated(const struct configd *configd, const Vx__Config *config,
+			       char *out_reason)
+{
+	const char *host = NULL;
+	const Vx__Vol *vol =
+		missing_hosts_find_outdated(config, disk_is_seen, configd->disks, &host);
+
+	if (vol == NULL || LIFE_MUTANT(D72_OUTDATED)) {
+		return false;
+	}
+	snprintf(out_reason, VX_REASON_MAX,
+		 "the accessible disks are out of date: node %s has newer data of volume %s", host,
+		 vol->name);
+	group_history_offer_choice(configd, config, host, out_reason);
+	return true;
 }
 
 /* ---- recording ---- */

@@ -32,4 +32,12 @@ void group_history_update_labels(struct configd *configd);
 bool group_history_is_old_side(const struct configd *configd, const Vx__Config *config,
 			       char *out_reason);
 
+/* D72: returns true, with a reason of VX_REASON_MAX, if a missing host is known to have newer data.
+ */
+bool group_history_is_outdated(const struct configd *configd, const Vx__Config *config,
+			       char *out_reason);
+/* Adds to the reason the command that chooses the accessible disks over the data of that node. */
+void group_history_offer_choice(const struct configd *configd, const Vx__Config *config,
+				const char *node, char *out_reason);
+
 #endif

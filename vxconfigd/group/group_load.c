@@ -349,13 +349,14 @@ void event_on_told(void *ctx, int error, const char *reason, const Vx__Ipc *answ
 	}
 }
 
-void iod_fail_writes(struct configd *configd, const char *dgid, uint64_t vol_rid)
+void iod_fail_writes(struct configd *configd, const char *dgid, uint64_t vol_rid, bool is_blind)
 {
 	Vx__IodLocal local = VX__IOD_LOCAL__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 
 	local.dgid = (char *)(uintptr_t)dgid;
 	local.vol_rid = vol_rid;
+	local.is_blind = is_blind;
 	msg.body_case = VX__IPC__BODY_IOD_LOCAL;
 	msg.iod_local = &local;
 	iod_call(configd->iod, &msg, event_on_told, NULL);

@@ -12,6 +12,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/proto.h"
+#include "base/timeouts.h"
 #include "vxconfigd/link/standalone.h"
 
 #define PORT_CONFIG 'w'
@@ -22,6 +23,8 @@ struct clust {
 	struct standalone *standalone; /* in place of ipc */
 	const struct clust_ops *ops;
 	void *ctx;
+	struct loop *loop;
+	struct loop_timer life_timer;
 	uint32_t stall_ms;
 	uint64_t idle_ms; /* since when no step has run; UINT64_MAX: one runs */
 };
@@ -41,6 +44,22 @@ static int clust_send(struct clust *clust, const Vx__Ipc *msg)
 	return rc;
 }
 
+/* R56: no step has the serial number 0. */
+static void clust_show_life(void *ctx)
+{
+	struct clust *clust = ctx;
+	Vx__StepAck ack = VX__STEP_ACK__INIT;
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	ack.progress = ack.waits = true;
+	msg.body_case = VX__IPC__BODY_STEP_ACK;
+	msg.step_ack = &ack;
+	if (ipc_client_is_connected(clust->ipc)) {
+		clust_send(clust, &msg);
+		loop_timer_set(clust->loop, &clust->life_timer, VX_SAFETY_TICK_MS, clust_show_life, clust);
+	}
+}
+
 static void clust_on_connected(void *ctx)
 {
 	struct clust *clust = ctx;
@@ -53,6 +72,7 @@ static void clust_on_connected(void *ctx)
 	msg.body_case = VX__IPC__BODY_REG;
 	msg.reg = &reg;
 	clust_send(clust, &msg);
+	clust_show_life(clust);
 }
 
 static void clust_on_port(struct clust *clust, const Vx__PortIn *in)
@@ -145,6 +165,7 @@ int clust_create(struct loop *loop, const struct clust_ops *ops, void *ctx,
 	if (clust == NULL) {
 		return -ENOMEM;
 	}
+	clust->loop = loop;
 	clust->ops = ops;
 	clust->ctx = ctx;
 
@@ -175,6 +196,7 @@ struct standalone *clust_standalone(const struct clust *clust)
 void clust_destroy(struct clust *clust)
 {
 	if (clust != NULL) {
+		loop_timer_cancel(&clust->life_timer);
 		ipc_client_destroy(clust->ipc);
 		free(clust);
 	}

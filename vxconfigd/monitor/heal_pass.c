@@ -14,6 +14,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
@@ -195,6 +196,7 @@ static bool plex_may_reattach(const struct heal_pass *pass, const Vx__Config *co
 		const struct heal_entry *disk = heal_group_disk(pass->heal, diskid);
 
 		if (disk == NULL || reach_of_disk(pass->table, diskid) != REACH_ALL ||
+		    (disk_is_full(pass->heal->configd->disks, diskid) && !LIFE_MUTANT(V77_FULL)) ||
 		    !heal_may_reattach(&disk->history, clock_ms())) {
 			return false;
 		}

@@ -109,7 +109,7 @@ static void log_failed_look(struct log_failed *failed)
 	if (!failed->reaches) {
 		log_warning("dgid=%s vol=%" PRIu64 ": this node reaches neither its log nor its data: "
 			    "writes of this node fail, the log stays", failed->dgid, failed->vol_rid);
-		iod_fail_writes(failed->configd, failed->dgid, failed->vol_rid);
+		iod_fail_writes(failed->configd, failed->dgid, failed->vol_rid, !LIFE_MUTANT(V214_BLIND));
 		event_look(failed->configd, failed->dgid, failed->vol_rid, failed->plex_rid);
 	}
 	free(failed);
@@ -162,7 +162,7 @@ static void plex_error_report(struct configd *configd, const Vx__IodPlexError *e
 	/* T35: the master decides for all plexes at once. Until then a write is held for its detach. */
 	if (plex != NULL && side_hides_plex(group, plex) && !LIFE_MUTANT(T35_HOLD)) {
 		if (event->write && side_excludes(configd, configd->cluster.self)) {
-			iod_fail_writes(configd, event->dgid, event->vol_rid);
+			iod_fail_writes(configd, event->dgid, event->vol_rid, false);
 		}
 		return;
 	}

@@ -93,7 +93,7 @@ static bool lookout_retries_writes(const struct group *group)
 		const char *diskid = group->config->dm[i]->diskid;
 		const struct disk *disk = disk_by_id(disks, diskid);
 
-		if (disk != NULL && disk->is_full && !LIFE_MUTANT(D59_RETRY)) {
+		if (disk_is_full(disks, diskid) && !LIFE_MUTANT(D59_RETRY)) {
 			wait_ms = VX_POOL_RETRY_MS;
 		} else if (disk != NULL && !disk_is_writable(disks, diskid) && wait_ms == UINT64_MAX) {
 			wait_ms = VX_REFUSAL_RETRY_MS;

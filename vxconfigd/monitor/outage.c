@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Outages of all disks of a group, or of all its shared disks if it also has exported ones.
+ * Outages of all disks of a group, or of all up-to-date mirrors of a volume.
  *
  * A node that does not answer, or cannot be asked, counts as one without disks: waiting does less
  * harm than failing.
@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "base/log.h"
+#include "base/model/availability.h"
 #include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
@@ -18,69 +19,71 @@
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/reach_poll.h"
 
-enum outage { OUTAGE_NONE, OUTAGE_OF_SAN, OUTAGE_OF_ALL };
-
-static bool disk_is_shared(const Vx__Dm *dm)
-{
-	return dm->host[0] == '\0';
-}
+struct outage {
+	bool is_missing[VX_DISKS_MAX]; /* for all nodes */
+	bool has_any, has_shared;      /* disks that some node reaches */
+};
 
 /* Without a table, this node's own scans decide. */
-static enum outage outage_find(const struct group *group, const struct reach_table *table)
+static struct outage outage_find(const struct group *group, const struct reach_table *table)
 {
-	bool has_shared_disk = false, reaches_exported_disk = false;
+	struct outage outage = { .has_any = false };
 
-	for_each_disk (dm, group->config) {
-		const bool is_reached = table != NULL
-						? reach_has_any(table, dm->diskid)
-						: !disk_scan_misses(group->configd->disks,
-								    dm->diskid, VX_OUTAGE_KNOWN_MS);
+	for (size_t i = 0; i < group->config->n_dm; i++) {
+		const Vx__Dm *dm = group->config->dm[i];
 
-		if (is_reached && disk_is_shared(dm)) {
-			return OUTAGE_NONE;
-		}
-		has_shared_disk |= disk_is_shared(dm) && !dm->removed;
-		reaches_exported_disk |= is_reached;
+		outage.is_missing[i] = table != NULL
+					       ? !reach_has_any(table, dm->diskid)
+					       : disk_scan_misses(group->configd->disks, dm->diskid,
+								  VX_OUTAGE_KNOWN_MS);
+		outage.has_any |= !outage.is_missing[i];
+		outage.has_shared |= !outage.is_missing[i] && dm->host[0] == '\0';
 	}
-	if (!reaches_exported_disk) {
-		return OUTAGE_OF_ALL;
-	}
-	return has_shared_disk && !LIFE_MUTANT(V55_MIXED) ? OUTAGE_OF_SAN : OUTAGE_NONE;
+	return outage;
 }
 
-static bool plex_uses_shared_disk(const Vx__Config *config, const Vx__Plex *plex)
+/*
+ * The one LUN of an unmirrored volume has probably gone for good, unlike a host or a whole SAN. A
+ * disk that the administrator has given up never returns.
+ */
+static bool part_may_return(const Vx__Config *config, const Vx__Vol *part,
+			    const struct outage *outage)
 {
-	for_each_subdisk_of (sd, config, plex) {
-		if (disk_is_shared(subdisk_disk(config, sd))) {
+	const bool is_mirrored = volume_plexes(config, part).data > 1;
+
+	for_each_plex_of (plex, config, part) {
+		bool may_return = plex_serves_reads(plex);
+
+		for_each_subdisk_of (sd, config, plex) {
+			const Vx__Dm *dm = subdisk_disk(config, sd);
+			const bool is_in_san_outage = dm->host[0] == '\0' && !outage->has_shared;
+
+			may_return &=
+				!dm->removed &&
+				(!outage->is_missing[record_index(config, RECORD_DM, dm->rid)] ||
+				 (is_in_san_outage ? !LIFE_MUTANT(V55_MIXED)
+						   : (is_mirrored || dm->host[0] != '\0') &&
+							     !LIFE_MUTANT(V55_VOLUME)));
+		}
+		if (may_return) {
 			return true;
 		}
 	}
 	return false;
 }
 
-static bool part_needs_san(const Vx__Config *config, const Vx__Vol *part)
+/* A cache or a snapshot does not wait, because it would hold up an origin that can go on. */
+static bool volume_waits(const Vx__Config *config, const Vx__Vol *vol, const struct outage *outage)
 {
-	for_each_plex_of (plex, config, part) {
-		if (plex_serves_reads(plex) && !plex_uses_shared_disk(config, plex)) {
+	if (vol->upper_rid != 0 || vol->store != NULL || vol->link != NULL) {
+		return false;
+	}
+	for_each_part (part, config, vol) {
+		if (!part->layered && !part_may_return(config, part, outage)) {
 			return false;
 		}
 	}
 	return true;
-}
-
-/* A cache or a snapshot does not wait, because it would hold up an origin on exported disks. */
-static bool volume_waits_for_san(const Vx__Config *config, const Vx__Vol *vol)
-{
-	if (vol->upper_rid != 0 || !volume_is_started(vol) || vol->store != NULL ||
-	    vol->link != NULL) {
-		return false;
-	}
-	for_each_part (part, config, vol) {
-		if (!part->layered && part_needs_san(config, part)) {
-			return true;
-		}
-	}
-	return false;
 }
 
 static bool others_reach_more(const struct group *group, const struct reach_table *table)
@@ -101,9 +104,10 @@ static void outage_send(struct group *group, Vx__IodOutage *outage)
 
 	if (clock_ms() - configd->monitor_context->outage_told_ms >= VX_OUTAGE_AFTER_MS) {
 		configd->monitor_context->outage_told_ms = clock_ms();
-		log_warning("dg=%s: no node sees any of its %sdisks: I/O waits for them "
-			    "(outage_wait_s)",
-			    group->name, outage->n_vol_rid > 0 ? "shared " : "");
+		log_warning("dg=%s: no node sees %s: I/O waits for them (outage_wait_s)",
+			    group->name,
+			    outage->n_vol_rid > 0 ? "the up-to-date mirrors of a volume"
+						  : "any of its disks");
 	}
 	outage->dgid = group->dgid;
 	msg.body_case = VX__IPC__BODY_IOD_OUTAGE;
@@ -111,22 +115,24 @@ static void outage_send(struct group *group, Vx__IodOutage *outage)
 	iod_call(configd->iod, &msg, event_on_told, NULL);
 }
 
-static void outage_notify(struct group *group, enum outage kind)
+static void outage_notify(struct group *group, const struct outage *found)
 {
+	const Vx__Config *config = group->config;
+	struct availability *list = availability_of_volumes(config, found->is_missing);
 	Vx__IodOutage outage = VX__IOD_OUTAGE__INIT;
 
-	if (kind == OUTAGE_OF_SAN) {
-		outage.vol_rid = record_alloc(group->config->n_vol + 1, sizeof(*outage.vol_rid));
-		for_each_volume (vol, group->config) {
-			if (volume_waits_for_san(group->config, vol)) {
-				outage.vol_rid[outage.n_vol_rid++] = vol->rid;
-			}
+	outage.vol_rid = record_alloc(config->n_vol + 1, sizeof(*outage.vol_rid));
+	for (size_t i = 0; found->has_any && i < config->n_vol; i++) {
+		if (list[i].condition == VOLUME_NO_MIRROR &&
+		    volume_waits(config, config->vol[i], found)) {
+			outage.vol_rid[outage.n_vol_rid++] = config->vol[i]->rid;
 		}
 	}
-	if (kind == OUTAGE_OF_ALL || outage.n_vol_rid > 0) {
+	if (!found->has_any || outage.n_vol_rid > 0) {
 		outage_send(group, &outage);
 	}
 	free(outage.vol_rid);
+	free(list);
 }
 
 static void outage_on_polled(void *ctx, const struct reach_table *table)
@@ -143,14 +149,13 @@ static void outage_on_polled(void *ctx, const struct reach_table *table)
 			continue;
 		}
 
-		const enum outage kind = outage_find(group, table);
+		const struct outage found = outage_find(group, table);
 
 		group->outage_is_judged = true;
-		if (kind == OUTAGE_OF_ALL ||
-		    (table->count > 1 && !others_reach_more(group, table))) {
+		if (!found.has_any || (table->count > 1 && !others_reach_more(group, table))) {
 			group->outage_until_ms = clock_ms() + VX_OUTAGE_AFTER_MS;
 		}
-		outage_notify(group, kind);
+		outage_notify(group, &found);
 	}
 }
 
@@ -162,7 +167,9 @@ static void outage_presume(struct configd *sender)
 	GROUP_FOREACH_ON_NODE(group, sender)
 	{
 		if (!group->gone && group->config != NULL) {
-			outage_notify(group, outage_find(group, NULL));
+			const struct outage found = outage_find(group, NULL);
+
+			outage_notify(group, &found);
 		}
 	}
 }

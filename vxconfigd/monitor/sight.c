@@ -2,9 +2,25 @@
 /* Which member sees the disks of the groups. */
 #include "vxconfigd/monitor/sight.h"
 
+#include "base/mutant.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/group/side.h"
 #include "vxconfigd/monitor/context.h"
+
+/* T12: only a master with the disks of the newest configuration can enable the group. */
+static bool knows_newest(const struct group *group, const Vx__GroupState *state)
+{
+	const struct cview *cluster = &group->configd->cluster;
+
+	for (size_t i = 0; i < cluster->peer_count; i++) {
+		const Vx__GroupState *other = exchange_find(cluster->peer[i].state, group->dgid);
+
+		if (other != NULL && other->epoch > state->epoch) {
+			return LIFE_MUTANT(T14_NEWEST);
+		}
+	}
+	return true;
+}
 
 /*
  * Grows with the disks of the group that the member sees. Among equals, a member that has the configuration of a
@@ -14,7 +30,10 @@ static uint32_t sight_of(const struct peer *peer, const struct group *group)
 {
 	const Vx__GroupState *state = peer->state != NULL ? exchange_find(peer->state, group->dgid) : NULL;
 
-	return state != NULL ? 2 * state->seen + (state->have && group->state == GROUP_DISABLED) : 0;
+	if (state == NULL) {
+		return 0;
+	}
+	return 4 * state->seen + (group->state == GROUP_DISABLED ? 2 * state->have + knows_newest(group, state) : 0);
 }
 
 static bool sight_is_better(const struct configd *configd, const struct peer *one, const struct peer *other)

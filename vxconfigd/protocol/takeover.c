@@ -45,6 +45,7 @@ bool takeover_add_node(struct takeover_node list[VX_NODES_MAX], size_t *count,
 static void takeover_refuse(struct takeover *out, int error, const char *reason)
 {
 	out->base = TAKEOVER_REFUSE;
+	out->shrinks = false;
 	out->error = error;
 	snprintf(out->reason, sizeof(out->reason), "%s", reason);
 }
@@ -129,7 +130,7 @@ static void takeover_from_disk(const struct takeover_node *node, size_t count,
 	out->max_seq = UINT64_MAX;
 	for (size_t i = 0; i < count; i++) {
 		if (!takeover_is_newer(node[i].epoch, node[i].seq, disk->epoch, disk->seq) ||
-		    MUTANT(T12_MEMORY)) {
+		    disk->chosen || MUTANT(T12_MEMORY)) {
 			continue;
 		}
 
@@ -142,8 +143,9 @@ static void takeover_from_disk(const struct takeover_node *node, size_t count,
 			 node[i].nodeid, (unsigned long long)node[i].epoch,
 			 (unsigned long long)node[i].seq);
 		takeover_refuse(out, -VX_E_STALE, reason);
+		out->newer_node = node[i].nodeid;
 	}
-	if (out->base == TAKEOVER_DISK && (disk->unproven || (disk->unclaimed && !MUTANT(T17_CLAIM))) &&
+	if (out->base == TAKEOVER_DISK && (disk->unproven || (disk->unclaimed && !out->shrinks && !MUTANT(T17_CLAIM))) &&
 	    !MUTANT(T17_LATE)) {
 		takeover_refuse(out, -VX_E_UNPROVEN, "");
 	}
@@ -219,6 +221,29 @@ void takeover_disable(const struct takeover_node *node, size_t count, struct tak
 	}
 }
 
+/* D71: whoever had gone on with the other half of the copies would remember that. */
+static bool takeover_has_all_witnesses(const struct takeover_node *node, size_t count,
+				       const struct takeover_disk *disk)
+{
+	bool has_all = disk->content && count > 0 && count == disk->all_nodes;
+
+	for (size_t i = 0; i < count && !LIFE_MUTANT(D71_REMEMBER); i++) {
+		has_all = has_all && node[i].epoch != 0;
+	}
+	return has_all && !LIFE_MUTANT(D71_HALF);
+}
+
+/* D22: the vxiod of a member runs what the copies hold, and only its vxconfigd has restarted. */
+static bool takeover_is_running(const struct takeover_node *node, size_t count, const struct takeover_disk *disk)
+{
+	for (size_t i = 0; i < count && disk->content && !LIFE_MUTANT(D22_RESTARTED); i++) {
+		if (node[i].runs && !node[i].let_go && node[i].epoch == disk->epoch) {
+			return true;
+		}
+	}
+	return false;
+}
+
 void takeover_decide(const struct takeover_node *node, size_t count,
 		     const struct takeover_disk *disk, struct takeover *out)
 {
@@ -239,7 +264,9 @@ void takeover_decide(const struct takeover_node *node, size_t count,
 	} else if (disk->forced && newest != NULL) {
 		stateful = takeover_stateful(node, count, newest->epoch);
 	}
-	out->shrinks = stateful != NULL && disk->error == -VX_E_MINORITY && disk->blocking;
+	out->shrinks = disk->error == -VX_E_MINORITY && disk->blocking &&
+		       (stateful != NULL || (newest == NULL && (takeover_is_running(node, count, disk) ||
+								 takeover_has_all_witnesses(node, count, disk))));
 	if (newest == NULL) {
 		takeover_pending(node, count, NULL, out);
 	}

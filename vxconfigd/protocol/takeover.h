@@ -36,6 +36,8 @@ struct takeover_disk {
 	bool unproven; /* they name a member that is not proven off (T17) */
 	bool unclaimed; /* the epoch of this view is not claimed on them (T17) */
 	bool forced;	/* the administrator accepts the members' configuration if the copies are empty (T12) */
+	bool chosen;	/* ... and has chosen these copies, whatever the nodes remember (D40) */
+	size_t all_nodes; /* D71: so many nodes can have used the group, and all are members; 0: one is not */
 	uint64_t epoch, seq;
 };
 
@@ -52,13 +54,14 @@ struct takeover {
 	bool pending;				  /* there was one: txid, kind */
 	uint8_t txid[ID_BYTES];
 	Vx__TxnKind kind;
-	bool shrinks;	  /* members run what half of the copies hold: the other half is left out (D22) */
+	bool shrinks;	  /* half of the copies are enough: the other half is left out (D22, D71) */
 	bool complete;	  /* it is part of the result; else it failed */
 	bool made;	  /* NONE: nothing says that there was more than its making, so its disks are
 			     free again; else the group stays as it was, deported */
 	uint64_t max_seq; /* copies: records of base_epoch above this do not count */
 	uint64_t seq;	  /* of the checkpoint (T9) */
 	int error;
+	uint32_t newer_node; /* REFUSE: it remembers a newer configuration; 0: none does */
 	char reason[VX_REASON_MAX];
 };
 

@@ -10,6 +10,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/mutant.h"
+#include "vxconfigd/metadata/group/missing_hosts.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/request/request_queue.h"
@@ -265,19 +266,29 @@ static const char *takeover_who_sees(const struct takeover_group *item)
 }
 
 /* The reason is read on all nodes: it says whose sight it is by (T14). */
-static void takeover_refuse(struct takeover_group *item, const char *found)
+static void takeover_refuse(struct takeover_group *item, const struct copies_found *found)
 {
-	const char *master = item->run->configd->cluster.node, *who = takeover_who_sees(item);
-	char reason[VX_REASON_MAX + 64];
+	struct configd *configd = item->run->configd;
+	const char *master = configd->cluster.node, *who = takeover_who_sees(item);
+	const bool is_minority = item->decision.error == -VX_E_MINORITY && found->config != NULL;
+	char reason[2 * VX_REASON_MAX], hosts[VX_REASON_MAX / 4] = "";
 
+	if (is_minority) {
+		missing_hosts_name(found->config, disk_is_seen, configd->disks, hosts, sizeof(hosts));
+	}
 	if (who != NULL) {
 		snprintf(reason, sizeof(reason),
 			 "node %s, the master, sees no disk of it; node %s does (vxclustadm setmaster %s)",
 			 master, who, who);
 	} else if (item->decision.reason[0] != '\0') {
 		snprintf(reason, sizeof(reason), "%s", item->decision.reason);
-	} else {
-		snprintf(reason, sizeof(reason), "node %s, the master: %s", master, found);
+	} else if (!is_minority || item->runs || !group_history_is_outdated(configd, found->config, reason)) {
+		snprintf(reason, sizeof(reason), "%s%s%snode %s, the master: %s", hosts[0] != '\0' ? "disks of " : "",
+			 hosts, hosts[0] != '\0' ? " are missing; " : "", master, found->reason);
+	}
+	if (item->decision.newer_node != 0 && !item->runs) {
+		group_history_offer_choice(configd, found->config,
+					   cview_name(&configd->cluster, item->decision.newer_node), reason);
 	}
 	takeover_end(item, item->decision.error, reason);
 }
@@ -298,12 +309,16 @@ static bool takeover_yields(struct takeover_group *item, const struct copies_fou
 	return true;
 }
 
-/* D56. A group that a member runs keeps its history (D39). */
+/* D56, D72. A group that a member runs keeps its history (D39). */
 static bool takeover_refuses_old_side(struct takeover_group *item, const Vx__Config *config)
 {
 	struct configd *configd = item->run->configd;
 	char reason[VX_REASON_MAX];
 
+	if (item->forced && !item->is_chosen && !item->runs && group_history_is_outdated(configd, config, reason)) {
+		takeover_end(item, -VX_E_STALE, reason);
+		return true;
+	}
 	if (item->forced) {
 		disk_history_forget(configd->disks, item->dgid);
 	}
@@ -314,6 +329,18 @@ static bool takeover_refuses_old_side(struct takeover_group *item, const Vx__Con
 	return true;
 }
 
+/* D71: a node that was removed from the cluster may have gone on too. */
+static size_t takeover_count_all_nodes(const struct configd *configd, const struct copies_found *found)
+{
+	const Vx__View *view = configd->cluster.view;
+	bool has_all = view != NULL && view->has_all_nodes && !configd->is_private;
+
+	for (size_t i = 0; has_all && i < found->durable_count; i++) {
+		has_all = cview_member(view, found->durable[i]->nodeid) != NULL;
+	}
+	return has_all || (view != NULL && LIFE_MUTANT(D71_ALL)) ? view->n_member : 0;
+}
+
 static void takeover_on_read(void *ctx, struct copies_found *found)
 {
 	struct takeover_group *item = ctx;
@@ -322,6 +349,8 @@ static void takeover_on_read(void *ctx, struct copies_found *found)
 	struct takeover_disk disk = { .error = found->error,
 				      .blocking = found->blocking,
 				      .forced = item->forced,
+				      .chosen = item->is_chosen && !LIFE_MUTANT(D72_CHOSEN),
+				      .all_nodes = takeover_count_all_nodes(item->run->configd, found),
 				      .unproven = unproven != NULL,
 				      .unclaimed = found->claimed != cview_epoch(cluster) && !item->forced };
 
@@ -377,7 +406,7 @@ static void takeover_on_read(void *ctx, struct copies_found *found)
 		if (item->decision.error == -VX_E_UNPROVEN) {
 			takeover_unproven(item, unproven);
 		} else {
-			takeover_refuse(item, found->reason);
+			takeover_refuse(item, found);
 		}
 		return;
 	}

@@ -326,6 +326,7 @@ static void import_on_read(void *ctx, struct copies_found *found)
 	struct request *req = import->req;
 	struct configd *configd = req->configd;
 	const char *name = import_new_name(req->request);
+	char reason[VX_REASON_MAX];
 	int rc = 0;
 
 	name = name == NULL && found->config != NULL ? dg_own_name(found->config->dg) : name;
@@ -342,6 +343,9 @@ static void import_on_read(void *ctx, struct copies_found *found)
 				 plan_group(req->request),
 				 found->reason[0] != '\0' ? found->reason
 							  : "its disks hold no configuration");
+	} else if (!found->has_majority && !group_history_is_chosen(req->request) &&
+		   group_history_is_outdated(configd, found->config, reason)) {
+		rc = message_add(req->reply, import_tool(import), MSG_IMPORT_FAILED, plan_group(req->request), reason);
 	} else if (group_find_on_node(configd, import->target.dgid) != NULL) {
 		rc = message_add(req->reply, import_tool(import), MSG_GROUP_IMPORTED, plan_group(req->request), "");
 	} else if (group_by_name_on_node(configd, name) != NULL) {
@@ -457,8 +461,9 @@ void request_import_refuse(struct request *req, const struct group *group)
 		return;
 	}
 	snprintf(reason, sizeof(reason), "it is disabled: %s%s", group->reason,
-		 disk_of_group(req->configd->disks, group->dgid) != NULL ?
-			 " (-f imports it with the configuration copies and disks that are accessible, and invalidates its instant snapshots)" : "");
+		 disk_of_group(req->configd->disks, group->dgid) != NULL && strstr(group->reason, "selectcp") == NULL ?
+			 " (-f imports it with the configuration copies and disks that are accessible, gives up any writes that only "
+			 "the others have, and invalidates its instant snapshots)" : "");
 	message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name, reason);
 }
 

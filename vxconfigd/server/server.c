@@ -142,7 +142,7 @@ static void ask_apply_local(const struct ask *ask, const Vx__Reply *reply)
 	log_warning("%s; writes of this node fail: %s", reply->message[0]->text,
 		    ask->request->command_line);
 	iod_fail_writes(ask->configd, ask->request->group,
-			strtoull(ask->request->operand[0], NULL, 10));
+			strtoull(ask->request->operand[0], NULL, 10), false);
 }
 
 void ask_answer(struct ask *ask, Vx__Reply *reply)

@@ -20,6 +20,7 @@
 #include "base/model/own_name.h"
 #include "base/model/volume.h"
 #include "base/mutant.h"
+#include "vxconfigd/metadata/placement/sites.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group/group.h"
@@ -129,6 +130,22 @@ static const Vx__Vol *open_source(const struct question *question, const Vx__Con
 	return NULL;
 }
 
+/* V153: a detached site returns only as a whole, so none of its mirrors is due before that. */
+static void disks_add_waiting_sites(const Vx__Config *config, bool *is_missing)
+{
+	for (size_t site = 0; site < config->dg->n_site && !LIFE_MUTANT(R32_SITE); site++) {
+		bool waits = site_state(config, site) == SITE_OFFLINE;
+
+		for (size_t i = 0; site_state(config, site) == SITE_DETACHED && i < config->n_dm;
+		     i++) {
+			waits |= is_missing[i] && site_of_disk(config, config->dm[i]) == site;
+		}
+		for (size_t i = 0; waits && i < config->n_dm; i++) {
+			is_missing[i] |= site_of_disk(config, config->dm[i]) == site;
+		}
+	}
+}
+
 static void check_group(struct question *question, const Vx__Config *config)
 {
 	const char *group = config->dg->name, *host = question->node;
@@ -140,7 +157,9 @@ static void check_group(struct question *question, const Vx__Config *config)
 	}
 
 	bool *is_needed = host_needed_volumes(config, is_missing, host);
+	const bool has_copies = host_has_quorum_copies(config, is_missing, host);
 
+	disks_add_waiting_sites(config, is_missing);
 	for (size_t i = 0; i < config->n_vol; i++) {
 		const Vx__Vol *vol = config->vol[i];
 
@@ -172,8 +191,7 @@ static void check_group(struct question *question, const Vx__Config *config)
 		}
 	}
 	free(is_needed);
-	if (host_has_quorum_copies(config, is_missing, host) &&
-	    other_user(question, config, NULL) != NULL) {
+	if (has_copies && other_user(question, config, NULL) != NULL) {
 		say(question, "%s is in use on node %s, and has most configuration copies here",
 		    group, other_user(question, config, NULL));
 	}

@@ -90,9 +90,10 @@ east_is_detached() {
 	check "that plex is not attached alone" output_has V-80-1-1955 on a sh -c "! vxplex -g data att db $(plex_on db d1) 2>&1"
 }
 
+# The database can end only when its I/O to the lost sites has failed, after outage_wait_s.
 lab_start 2 --disks 5 --size 512
 for node in $NODES; do
-	check "$node joins" on "$node" sh -ec 'printf "disks = /dev/vxdisk/*\nfencing = unsafe-none\ncompat = 2\n" >/etc/vxha/vxha.conf
+	check "$node joins" on "$node" sh -ec 'printf "disks = /dev/vxdisk/*\nfencing = unsafe-none\ncompat = 2\noutage_wait_s = 20\n" >/etc/vxha/vxha.conf
 		vxiod; vxconfigd; vxclustd; vxclustadm startnode'
 done
 

@@ -171,11 +171,7 @@ check "it is started" on c vxrecover -g late -s
 wait_for 60 "what was being written is made equal, and only that" late_synced_in_part "$began"
 check "both plexes are equal on the disks" late plexes_equal
 
-echo "# one of two copies is left: the administrator decides"
-check "the small group is disabled" eval 'GROUP=pair group_is disabled'
-OUT=$(on c vxdg -s import pair 2>&1 || true)
-check "an import is refused, and says how: $OUT" grep -q -e '-f' <<<"$OUT"
-check "a forced one is made" on c vxdg -s -f import pair
+echo "# one of two copies is left: that is enough at a start of all nodes (D71), but not after a deport"
 wait_for 20 "the small group is enabled" eval 'GROUP=pair group_enabled'
 check "the disk that was not there at boot is named" output_has 'vol=p1 plex=.* is detached: its disk \(d11\)' \
 	on "$(master_node)" cat /var/log/vxha/vxconfigd.log

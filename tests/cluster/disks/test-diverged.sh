@@ -51,7 +51,6 @@ check "it has diverged" listed b 'd1 .* diverged'
 check "the status says so" output_has 'disk.diverged' on b sh -c 'vxstatus --json; true'
 check "vxrecover does not take it" not on a vxrecover -g data
 check "... nor does updateudid" fails_with 'has diverged' a vxdisk -f updateudid d1
-# Remedy: disk.diverged: vxsplitlines
 check "vxdisk names the disk" output_has 'd1 .* diverged' on b vxdisk list
 check "vxsplitlines shows the side in use" output_has 'the side with disk m2 \(imported\)' on b vxsplitlines -g data
 check "... and the other one" output_has 'last change: .* on a: vxdg deport data' on b vxsplitlines -g data

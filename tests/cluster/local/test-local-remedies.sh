@@ -136,9 +136,10 @@ check "it is typed" on b sh -ec 'pcs property set maintenance-mode=false; pcs no
 wait_for 180 "all is well" is_well
 
 check "Pacemaker leaves the resources alone" on a pcs property set maintenance-mode=true
-inject "vxiod and Pacemaker's configuration hang on b" eval 'lab pause b vxiod && lab pause b pacemaker-based'
+inject "vxiod hangs on b" lab pause b vxiod
+check "vxstatus advises the fencing, until vxclustd kills it" status_advises b 'From another node: pcs stonith fence b'
+inject_now "Pacemaker's configuration hangs there too" lab pause b pacemaker-based
 check "the check advises the fencing" advises b 'Read its log. If it hangs, fence this node'
-check "... and so does vxstatus" status_advises b 'From another node: pcs stonith fence b'
 # Remedy: check_service: Read its log
 # Remedy: daemon.hung: From another node
 check "b is fenced" on a pcs stonith fence b

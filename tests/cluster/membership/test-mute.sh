@@ -6,7 +6,7 @@
 #	- vxconfigd: the resources are degraded, I/O goes on, nobody is fenced; nor when the node stops meanwhile, nor is
 #	  another one that stops meanwhile
 #	- vxclustd: vxiod kills it, and the node is restarted or fenced; the others go on
-#	- vxiod: the resource says so, the node is fenced and comes back; the others go on
+#	- vxiod: the resource says so, vxclustd kills it, and the node comes back; the others go on
 #	- vxiod, while Pacemaker looks away (maintenance), and another node dies: its node asks by itself to be fenced, and
 #	  does not wait for that vxiod twice
 . "$(dirname "$0")/../../lab/testlib.sh"
@@ -80,12 +80,11 @@ configd_is_new() {
 	pid=$(daemon_pid "$1" vxconfigd) && [ -n "$pid" ] && [ "$pid" != "$CONFIGD" ] && is_member "$1"
 }
 
-# A hang that is the end of the node: named, fenced, back.
+# The daemon that hangs is killed, and its node leaves and comes back.
 fatal_hang() {
-	local daemon=$1 node=$2 other fences mark
+	local daemon=$1 node=$2 other mark
 	other=$(others_of "$node" | head -n 1)
 	mark=$(log_mark "$other" vxha/vxclustd.log)
-	fences=$(fenced_count "$other" "$node")
 	writers_start
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
 	inject "$daemon of $node hangs" lab pause "$node" "$daemon"
@@ -94,7 +93,8 @@ fatal_hang() {
 		check "its vxiod has said why" output_has 'has not answered for [0-9]+ s: vxiod kills it' lab logs "$node"
 	else
 		wait_for 60 "the resource names it" says "$node" vxclust "$daemon \\(process [0-9]+\\) does not answer"
-		wait_for 400 "the node is fenced" fenced_more_than "$other" "$node" "$fences"
+		wait_for 60 "the others go on without its old self (R56)" logged_after "$mark" "node=$node left: aborted"
+		check "its vxclustd has said why" output_has 'vxiod .* hangs: no word for 20 s; killing it' lab logs "$node"
 	fi
 	wait_writers "$node"
 	# shellcheck disable=SC2046

@@ -4,6 +4,8 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "vxconfigd/api/request.h"
+#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/disk/device_names.h"
 #include "vxconfigd/cmd/disk/flush.h"
@@ -176,6 +178,51 @@ static void vxdg_note_private(const struct tool_io *io, const struct command *co
 	proto_free(reply);
 }
 
+/* D40: returns a disk of the imported side if the name is that of a disk of another side, or NULL. */
+static Vx__DiskInfo *side_find_rival(const Vx__Reply *list, const char *group, const char *name)
+{
+	for (size_t i = 0; i < list->n_disk; i++) {
+		const Vx__DiskInfo *chosen = list->disk[i];
+		const bool is_chosen = chosen->side != NULL && chosen->side->epoch != 0 && !chosen->imported &&
+				       (strcmp(chosen->side_group, group) == 0 || strcmp(chosen->side_dgid, group) == 0) &&
+				       (strcmp(chosen->side_diskid, name) == 0 || strcmp(chosen->device, name) == 0 ||
+					strcmp(chosen->side_disk, name) == 0);
+
+		for (size_t k = 0; is_chosen && k < list->n_disk; k++) {
+			if (list->disk[k]->imported && strcmp(list->disk[k]->side_dgid, chosen->side_dgid) == 0) {
+				return list->disk[k];
+			}
+		}
+	}
+	return NULL;
+}
+
+/* The choice of another side deports the one that is imported, which fails while it is in use. */
+static int vxdg_leave_side(const struct tool_io *io, const struct command *command)
+{
+	const Vx__Request *import = command_request(command);
+	const char *name = request_flags(import).select_copy;
+	Vx__Request deport = request_of_verb(VERB_vxdg_deport);
+	Vx__Reply *list = NULL;
+
+	if (name == NULL || !command_changes(command) || request_flags(import).update_id) {
+		return 0;
+	}
+
+	int exit_code = client_list(&io->client, VERB_vxdisk_list, "", &list);
+	Vx__DiskInfo *rival = exit_code == 0 ? side_find_rival(list, import->operand[0], name) : NULL;
+
+	if (rival != NULL) {
+		deport.txid = TXID_NEW();
+		deport.command_line = import->command_line;
+		deport.operand = &rival->group;
+		deport.n_operand = 1;
+		exit_code = request_send_and_print(&io->client, &deport, true, io->out);
+	}
+	proto_free(list);
+	return exit_code;
+}
+
 int vxdg_run(const struct tool_io *io, int argc, char **argv)
 {
 	struct command *command;
@@ -192,6 +239,9 @@ int vxdg_run(const struct tool_io *io, int argc, char **argv)
 		return tool_end(io, command, vxdg_flush(io, command));
 	}
 	exit_code = command_verb(command)->has_pairs ? device_resolve(io, command) : 0;
+	if (command_is(command, VERB_vxdg_import)) {
+		exit_code = vxdg_leave_side(io, command);
+	}
 	if (exit_code != 0) {
 		return tool_end(io, command, exit_code);
 	}

@@ -10,6 +10,10 @@
 
 #define LONG_FREEZE_MS 10000
 #define NAMED_VOLUMES_MAX 3
+#define REGAIN_QUORUM \
+	"Start the missing nodes, or repair the network; see corosync-quorumtool. To go on " \
+	"without them, switch them off, then: pcs quorum unblock if it shows WaitForAll, else " \
+	"pcs quorum expected-votes 1"
 #define START_NODE "pcs cluster start, or crm cluster start; after a standby: pcs node unstandby"
 
 static void judge_daemon(struct judge *judge, const struct json_object *daemon)
@@ -58,6 +62,12 @@ bool judge_daemons(struct judge *judge)
 	}
 	if (stopped == STATUS_DAEMON_COUNT && fact_flag(cluster, "votes_only")) {
 		return true;
+	}
+	if (stopped == STATUS_DAEMON_COUNT && fact_flag(cluster, "awaits_quorum")) {
+		problem(judge, CRITICAL, "cluster.quorum", NULL,
+			"The cluster has no quorum, so Pacemaker does not start vxha.");
+		remedy(judge, REGAIN_QUORUM);
+		return false;
 	}
 	if (stopped == STATUS_DAEMON_COUNT) {
 		problem(judge, UNKNOWN, "daemon.none", NULL, "vxha is not running on this node.");
@@ -121,8 +131,7 @@ void judge_cluster(struct judge *judge)
 			fact_flag(cluster, "votes_only")
 				? "This node only votes, and has no quorum."
 				: "The cluster has no quorum, so I/O to shared volumes waits.");
-		remedy(judge,
-		       "Start the missing nodes, or repair the network: corosync-quorumtool");
+		remedy(judge, REGAIN_QUORUM);
 	} else if (!fact_is(cluster, "state", "member")) {
 		problem(judge, WARNING, "cluster.changing", NULL, "This node is %s%s%s.",
 			fact_text(cluster, "state"), colon, why);

@@ -35,10 +35,23 @@ void judge_group(struct judge *judge, const struct json_object *group)
 		       "Add space to the thin pool of its disks; the group then returns by itself");
 		return;
 	}
+
+	const char *reason = fact_text(group, "reason");
+	const char *kind = fact_flag(group, "shared") ? "-s " : "";
+
+	if (strstr(reason, "selectcp") != NULL) { /* The reason has the other way. */
+		remedy(judge, "Bring the missing disks back, or choose a side as that says");
+		return;
+	}
 	remedy(judge,
-	       fact_is(group, "reason", "") ? "vxdctl enable"
-					    : "Bring its disks back, then: vxdg %simport %s",
-	       fact_flag(group, "shared") ? "-s " : "", name);
+	       reason[0] == '\0' ? "vxdctl enable" : "Bring its disks back, then: vxdg %simport %s",
+	       kind, name);
+	if (strstr(reason, "configuration copies") != NULL) {
+		remedy(judge,
+		       "%s. If they cannot return and no other host uses them, give up any writes "
+		       "that only they have: vxdg %s-f import %s; pcs resource cleanup",
+		       fact_text(judge->last, "remedy"), kind, name);
+	}
 }
 
 void disk_key(char *key, size_t size, const char *group, const char *disk)
@@ -151,7 +164,11 @@ void judge_disk(struct judge *judge, const struct json_object *disk)
 			"Disk %s/%s is not used, because it may have been written apart from the "
 			"others.",
 			group, name);
-		remedy(judge, "vxsplitlines -g %s; vxdisk list", group);
+		remedy(judge,
+		       "To go on with that disk's data, see vxsplitlines -g %s. To give up the "
+		       "writes that only it has: vxdg -g %s -k rmdisk %s; vxdisk -f setup DEVICE; "
+		       "%svxdg -g %s -k adddisk %s=DEVICE; vxrecover -g %s",
+		       group, group, name, export, group, name, group);
 		return;
 	}
 	const struct json_object *host = status_node(judge->model, fact_text(disk, "host"));

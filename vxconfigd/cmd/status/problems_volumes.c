@@ -153,7 +153,8 @@ static void remedy_recover(struct judge *judge, const struct json_object *volume
 	} else if (cut_node != NULL) {
 		remedy(judge, "Repair the data link to node %s, then: vxrecover -g %s %s", cut_node,
 		       group, name);
-	} else if (fact_text(volume, "absent_host")[0] != '\0') {
+	} else if (fact_text(volume, "absent_host")[0] != '\0' &&
+		   (disk == NULL || fact_is(volume, "outdated_plex", ""))) {
 		remedy(judge, "Bring node %s back; its mirror is then updated by itself",
 		       fact_text(volume, "absent_host"));
 	} else if (disk != NULL) {
@@ -245,6 +246,29 @@ void judge_mounts(struct judge *judge, const struct json_object *volume)
 	}
 }
 
+/* D72: extends the last remedy, which is to bring the up-to-date mirror back. */
+static void remedy_add_going_back(struct judge *judge, const struct json_object *volume)
+{
+	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
+
+	FACT_FOR_EACH (cache, judge->model, "caches") {
+		if (fact_is(cache, "volume", name) && fact_is(cache, "group", group)) {
+			remedy(judge,
+			       "%s. Only if that mirror is gone for good, give up the snapshots in "
+			       "this cache: vxedit -g %s -rf rm %s",
+			       fact_text(judge->last, "remedy"), group, fact_text(cache, "name"));
+		}
+	}
+	if (!fact_is(volume, "outdated_plex", "")) {
+		remedy(judge,
+		       "%s. Only if that mirror is gone for good, give up the writes that only %s "
+		       "has: end the volume's users, whose I/O fails after outage_wait_s; "
+		       "vxvol -g %s stop %s; vxmend -g %s -f fix clean %s; vxvol -g %s start %s",
+		       fact_text(judge->last, "remedy"), fact_text(volume, "newer_data"), group,
+		       name, group, fact_text(volume, "outdated_plex"), group, name);
+	}
+}
+
 /* The problems of subvolumes are reported for their layered volume. */
 void judge_volume(struct judge *judge, const struct json_object *volume)
 {
@@ -270,6 +294,7 @@ void judge_volume(struct judge *judge, const struct json_object *volume)
 			name, fact_text(volume, "awaited_host"));
 		remedy(judge, "Bring node %s back; the volume then starts by itself",
 		       fact_text(volume, "awaited_host"));
+		remedy_add_going_back(judge, volume);
 	} else if (fact_is(volume, "state", "failed") &&
 		   fact_text(volume, "waits_for")[0] != '\0') {
 		problem(judge, CRITICAL, "volume.failed", volume,
@@ -282,9 +307,11 @@ void judge_volume(struct judge *judge, const struct json_object *volume)
 		problem(judge, CRITICAL, "volume.failed", volume,
 			"Volume %s/%s has no up-to-date mirror that can be read.", group, name);
 		remedy_recover(judge, volume);
+		remedy_add_going_back(judge, volume);
 	} else if (fact_is(volume, "redundancy", "degraded") &&
 		   fact_number(volume, "mirrors_up_to_date") == 0) {
 		judge_unstartable(judge, volume);
+		remedy_add_going_back(judge, volume);
 	} else if (!fact_is(volume, "device_error", "")) {
 		problem(judge, CRITICAL, "volume.device", volume,
 			"Volume %s/%s has no device here: %s.", group, name,

@@ -131,6 +131,9 @@ static void add_cluster(struct json_object *model, const struct status_replies *
 	json_add_bool(cluster, "votes_only", votes_only);
 	json_add_bool(cluster, "lacks_quorum_device",
 		      fact_flag(replies->management, "lacks_quorum_device"));
+	json_add_bool(cluster, "awaits_quorum",
+		      fact_get(replies->management, "quorate") != NULL &&
+			      !fact_flag(replies->management, "quorate"));
 	json_add_bool(cluster, "maintenance", fact_flag(replies->management, "maintenance"));
 	json_add_text(cluster, "fencing", fencing_state(replies));
 	json_add_bool(cluster, "managed", replies->conf.is_managed);

@@ -12,6 +12,8 @@
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/status/status_model.h"
+#include "vxconfigd/metadata/group/missing_hosts.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/volume/failure_domain.h"
@@ -442,6 +444,41 @@ static void add_absent_hosts(const struct storage *storage)
 	}
 }
 
+struct sight {
+	const Vx__Config *config;
+	bool *is_failed;
+};
+
+static bool disk_has_not_failed(void *ctx, const char *diskid)
+{
+	const struct sight *sight = ctx;
+	const Vx__Dm *dm = config_dm_disk(sight->config, diskid);
+
+	return dm != NULL && !dm->removed &&
+	       !sight->is_failed[record_index(sight->config, RECORD_DM, dm->rid)];
+}
+
+/* D72: names the mirror to which a volume could go back if its last up-to-date one is lost. */
+static void add_outdated(const struct storage *storage)
+{
+	struct sight sight = { storage->config, status_failed_disks(storage->info) };
+
+	for (size_t i = 0; i < sight.config->n_vol; i++) {
+		const struct outdated found = volume_find_outdated(
+			sight.config, sight.config->vol[i], disk_has_not_failed, &sight);
+
+		if (found.plex != NULL && sight.config->vol[i]->store == NULL) {
+			const bool is_local = found.newer_disk->host[0] != '\0';
+
+			json_add_text(storage->volume[i], "outdated_plex", found.plex->name);
+			fact_set_text(storage->volume[i], "newer_data", "%s %s",
+				      is_local ? "node" : "disk",
+				      is_local ? found.newer_disk->host : found.newer_disk->name);
+		}
+	}
+	free(sight.is_failed);
+}
+
 static void count_down(struct json_object *volume, const char *key)
 {
 	int64_t count = fact_number(volume, key);
@@ -554,6 +591,7 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 	add_availability(&storage);
 	add_common_domains(&storage);
 	add_absent_hosts(&storage);
+	add_outdated(&storage);
 	discount_undetached(&storage);
 	add_local_state(&storage, replies->io);
 	add_mounts(&storage, fact_text(model, "node"), replies->io);
