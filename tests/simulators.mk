@@ -2,7 +2,7 @@
 #
 # The three deterministic simulators; see tests/README.md.
 
-.PHONY: simulators mutant-programs sim check-sim check-sim-exhaustive datasim check-datasim lifesim check-lifesim \
+.PHONY: simulators mutant-programs sim check-sim check-sim-exhaustive datasim check-datasim lifesim check-lifesim check-stories \
 	check-mutants check-mutants-short
 
 # SEEDS runs start at seed FIRST. KINDS is a mask of the kinds of faults; with 0 the seed chooses them.
@@ -41,6 +41,9 @@ lifesim: $(B)/tests/vxlifesim ## simulate the life of a disk group with one SEED
 check-lifesim: SEEDS = 1000
 check-lifesim: $(B)/tests/vxlifesim ## simulate the life of a disk group with many seeds: SEEDS, FIRST, LIFE_FAULTS
 	$(Q)$< --seeds $(SEEDS) --first $(FIRST) $(if $(LIFE_FAULTS),--faults $(LIFE_FAULTS))
+
+check-stories: $(B)/tests/vxlifesim ## play each trouble and each pair of them: PART=K/N, MATCH; TROUBLES=3 samples the triples
+	$(Q)$< --troubles $(or $(TROUBLES),2) $(if $(PART),--part $(PART)) $(if $(MATCH),--match '$(MATCH)')
 
 MUTANT_SIMULATORS = $(if $(MUTANT),$(shell tests/sim/test-mutants.sh --simulator $(MUTANT)),vxsim-mutants vxdatasim vxlifesim)
 check-mutants: mutant-programs ## drop each rule in turn, and expect a simulator to notice; MUTANT for one
@@ -97,7 +100,7 @@ LIFE_WRAP := conf_get open close pread pwrite pwritev2 fallocate fdatasync fsync
 	close_range udid_of_fd udid_is_global realpath stat fstat statx blkid_do_probe conf_text_read adm_daemons_ask cow_writers_note cow_stream_lead \
 	glob sem_wait sem_post io_submit io_request_put copy_run volume_read \
 	request_gather answers_add drl_disk_tell_damage plan_instant_event flock image_catch_signals image_write_full image_write_changes image_restore \
-	image_chain_open image_export_is_writable cib_load_live
+	image_chain_open image_export_is_writable cib_load_live check_gather_management
 $(B)/lifesim/%.o: %.c $(PB)
 	$(call say,CC,$< (lifesim))
 	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -DVX_MUTANTS -MMD -MP -c -o $@ $<

@@ -342,25 +342,29 @@ void admin_play_erase_runtime_state(const struct step *step)
 	}
 }
 
+void admin_erase_state(const struct host *host)
+{
+	DIR *directory = opendir(host->state_dir);
+
+	if (directory == NULL) {
+		return;
+	}
+	for (const struct dirent *entry = NULL; (entry = readdir(directory)) != NULL;) {
+		char path[PATH_MAX];
+
+		if (snprintf(path, sizeof(path), "%s/%s", host->state_dir, entry->d_name) > 0) {
+			(void)unlink(path);
+		}
+	}
+	closedir(directory);
+}
+
 void admin_play_erase_state(const struct step *step)
 {
-	for (const struct host *host = world.host; host < world.host + world.host_count; host++) {
-		DIR *directory = (step_hosts(step) & 1u << host->index) != 0
-					 ? opendir(host->state_dir)
-					 : NULL;
-
-		if (directory == NULL) {
-			continue;
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if ((step_hosts(step) & 1u << i) != 0) {
+			admin_erase_state(&world.host[i]);
 		}
-		for (const struct dirent *entry = NULL; (entry = readdir(directory)) != NULL;) {
-			char path[PATH_MAX];
-
-			if (snprintf(path, sizeof(path), "%s/%s", host->state_dir, entry->d_name) >
-			    0) {
-				(void)unlink(path);
-			}
-		}
-		closedir(directory);
 	}
 }
 

@@ -22,4 +22,7 @@ bool admin_find_group(void);
 /* Imports, restores or creates the group until it is found, or the limit has passed. */
 bool admin_await_group(uint64_t limit_us);
 
+/* Removes the local state of a host that is off, as a new installation does. */
+void admin_erase_state(const struct host *host);
+
 #endif

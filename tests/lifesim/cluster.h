@@ -4,6 +4,7 @@
 #ifndef VX_TESTS_LIFESIM_CLUSTER_H
 #define VX_TESTS_LIFESIM_CLUSTER_H
 
+#include "agent/adm/votes.h"
 #include "tests/lifesim/world.h"
 
 /* ---- corosync.c ---- */
@@ -20,6 +21,12 @@ void corosync_reunite(void);
 void corosync_pause(struct host *host);
 void corosync_wake(void);
 bool corosync_is_isolated(const struct host *host);
+/* Returns true if the host is in a ring that has quorum, also with so many votes fewer. */
+bool corosync_has_quorum(const struct host *host, unsigned int fewer);
+struct votes corosync_votes(const struct host *host);
+/* pcs quorum unblock, and pcs quorum expected-votes with the votes of the host's ring. */
+void corosync_unblock(const struct host *host);
+void corosync_expect_own_ring(const struct host *host);
 
 /* ---- pacemaker.c ---- */
 
@@ -29,6 +36,7 @@ bool fencer_is_pending(const struct host *host);
 /* No fencing succeeds while the fencer is broken. It gives up on a host that is back in the ring.
  */
 void fencer_set_broken(bool is_broken);
+bool fencer_is_broken(void);
 /* An administrator says that the host is off, whether it is or not. */
 void fencer_confirm(struct host *host);
 

@@ -278,6 +278,20 @@ const uint8_t *copies_plex_block(const Vx__Config *config, const Vx__Plex *plex,
 	return column_bytes(config, plex, column, sector);
 }
 
+bool copies_plex_is_complete(const struct model_volume *volume, const Vx__Plex *plex)
+{
+	bool is_complete = plex->vol_rid == volume->vol->rid && !plex->is_log;
+
+	for (uint32_t i = 0; is_complete && i < volume->blocks; i++) {
+		if (volume->block[i].known) {
+			const uint8_t *bytes = copies_plex_block(volume->records, plex, i);
+
+			is_complete = bytes != NULL && model_allows_block(volume, i, bytes);
+		}
+	}
+	return is_complete;
+}
+
 /* V98: only a block that was written before a disk lost a sector may be listed as unreadable. */
 static void check_listed(const struct model_volume *volume, uint32_t index, const Vx__Plex *plex)
 {

@@ -45,6 +45,8 @@ bool copies_check(const struct model_volume *volume);
 /* Returns the bytes of a block of a flat volume's plex, or NULL if no disk has them or the plex
  * lists them as lost. */
 const uint8_t *copies_plex_block(const Vx__Config *config, const Vx__Plex *plex, uint32_t index);
+/* Returns true if the disks of that plex have all acknowledged writes, whatever its state is. */
+bool copies_plex_is_complete(const struct model_volume *volume, const Vx__Plex *plex);
 /* Returns true if the history of the model is only on dead disks. */
 bool copies_of_history_are_dead(void);
 /* Returns true if an up-to-date plex has the block, readable, on a disk that is not dead. */

@@ -9,6 +9,9 @@
 #include "cpg/corosync/corosync_cpg.h"
 #include "cpg/corosync/corosync_quorum.h"
 #include "tests/lifesim/cluster.h"
+#include "tests/lifesim/faults.h"
+#include "tests/lifesim/host.h"
+#include "tests/lifesim/player.h"
 
 #define TOKEN_US (1 * SECONDS)
 
@@ -56,7 +59,10 @@ static struct {
 	bool is_partitioned;	       /* All hosts are isolated. */
 	unsigned int
 		is_apart[HOSTS_MAX]; /* Hosts with the same number share a ring; 0: the main one. */
-	struct host *unaware;	     /* It was paused, and has not noticed its isolation. */
+	unsigned int has_seen_all;   /* a bit for each host, since its boot */
+	unsigned int expects_few;    /* the same, after pcs quorum expected-votes */
+	bool lacks_qdevice;
+	struct host *unaware; /* It was paused, and has not noticed its isolation. */
 	STAILQ_HEAD(, notice) unnoticed;
 	STAILQ_HEAD(, item) waiting;
 	struct corosync_cpg *member[HOSTS_MAX];
@@ -142,6 +148,51 @@ static void notice_send_all(const struct notice *notice, unsigned int from)
 	}
 }
 
+static unsigned int nodes_count(void)
+{
+	unsigned int count = 0;
+
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		count += !world.host[i].is_removed;
+	}
+	return count;
+}
+
+static bool is_two_node(void)
+{
+	return nodes_count() == 2 && !player_has(WITH_QDEVICE);
+}
+
+/* In a split, the quorum device gives its vote to the host that is not isolated. */
+struct votes corosync_votes(const struct host *host)
+{
+	const unsigned int own = host->index;
+	const bool has_qdevice = player_has(WITH_QDEVICE) && nodes_count() == 2;
+	struct votes votes = { .expected = nodes_count() + has_qdevice };
+
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (ring.boots[i] != 0 && ring.is_apart[i] == ring.is_apart[own]) {
+			votes.node[votes.count++] = (struct voter){ i + 1, 1 };
+		}
+	}
+	votes.total = (unsigned int)votes.count +
+		      (has_qdevice && !ring.lacks_qdevice && ring.is_apart[own] == 0);
+	votes.quorum =
+		is_two_node() || (ring.expects_few >> own & 1) != 0 ? 1 : votes.expected / 2 + 1;
+	return votes;
+}
+
+bool corosync_has_quorum(const struct host *host, unsigned int fewer)
+{
+	const struct votes votes = corosync_votes(host);
+
+	if (is_two_node()) {
+		return !player_has(WITH_WAIT_FOR_ALL) ||
+		       (ring.has_seen_all >> host->index & 1) != 0;
+	}
+	return votes.total >= votes.quorum + fewer;
+}
+
 static void quorum_deliver(void *ctx)
 {
 	const struct corosync_quorum *quorum = ctx;
@@ -149,7 +200,71 @@ static void quorum_deliver(void *ctx)
 
 	if (ring.quorum[quorum->process->host->index] == quorum) {
 		quorum->ops->quorum(quorum->ctx, own.ring,
-				    world.host_count == 2 || 2 * own.node_count > world.host_count);
+				    corosync_has_quorum(quorum->process->host, 0));
+	}
+}
+
+static void quorum_tell_all(void)
+{
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (ring.quorum[i] != NULL && ring.unaware != &world.host[i]) {
+			world_later(world_delay(100, 5 * MS), ring.quorum[i]->process,
+				    quorum_deliver, ring.quorum[i]);
+		}
+	}
+}
+
+void corosync_unblock(const struct host *host)
+{
+	ring.has_seen_all |= 1u << host->index;
+	quorum_tell_all();
+}
+
+void corosync_expect_own_ring(const struct host *host)
+{
+	ring.expects_few |= 1u << host->index;
+	quorum_tell_all();
+}
+
+static void qdevice_switch(bool is_cut)
+{
+	world_trace("FAULT the quorum device %s", is_cut ? "is cut off" : "is back");
+	faults_note(FAULT_cable);
+	faults.changed_us = world.now_us;
+	ring.lacks_qdevice = is_cut;
+	quorum_tell_all();
+}
+
+void corosync_play_cut_qdevice(const struct step *step)
+{
+	(void)step;
+	qdevice_switch(true);
+}
+
+void corosync_play_repair_qdevice(const struct step *step)
+{
+	(void)step;
+	qdevice_switch(false);
+}
+
+void corosync_play_remove(const struct step *step)
+{
+	struct host *host = step_host(step);
+
+	if (host->up) {
+		world_fail("SETUP only a host that is off can be removed");
+	}
+	host->is_removed = true;
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		ring.has_seen_all |= (unsigned int)(notice_of_ring(i).node_count == nodes_count())
+				     << i;
+	}
+	quorum_tell_all();
+	corosync_play_reload(step);
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (world.host[i].up) {
+			shell_run(&world.host[i], "vxclustadm reinit");
+		}
 	}
 }
 
@@ -235,14 +350,17 @@ static void ring_form(void *ctx)
 		before[i] = notice_of_ring(i);
 	}
 	ring.forming = false;
+	ring.expects_few = 0;
 	ring.id = (struct view_ring){ .seq = ring.id.seq + 4 };
 	for (unsigned int i = 0; i < world.host_count; i++) {
 		const struct host *host = &world.host[i];
 
 		if (!host->up || host->boots != ring.boots[i]) {
 			ring.member[i] = NULL;
+			ring.has_seen_all &= ~(1u << i);
 		}
 		ring.boots[i] = host->up ? host->boots : 0;
+		world.host[i].apart_us = ring.is_apart[i] != 0 ? world.now_us : host->apart_us;
 		ring.is_apart[i] = corosync_is_isolated(host) ? i + 1 : 0;
 	}
 	for (unsigned int i = 0; i < world.host_count; i++) {
@@ -253,17 +371,13 @@ static void ring_form(void *ctx)
 	for (unsigned int i = 0; i < world.host_count; i++) {
 		struct notice notice = notice_of_ring(i);
 
+		ring.has_seen_all |= (unsigned int)(notice.node_count == nodes_count()) << i;
 		notice.member_count = 0;
 		if (ring.member[i] != NULL) {
 			notice_send(ring.member[i], &notice);
 		}
 	}
-	for (unsigned int i = 0; i < world.host_count; i++) {
-		if (ring.quorum[i] != NULL && ring.unaware != &world.host[i]) {
-			world_later(world_delay(100, 5 * MS), ring.quorum[i]->process,
-				    quorum_deliver, ring.quorum[i]);
-		}
-	}
+	quorum_tell_all();
 	ring_order_waiting();
 }
 
@@ -278,6 +392,10 @@ static void ring_change(bool is_loss)
 
 void corosync_on_power(const struct host *host)
 {
+	if (host == ring.unaware) {
+		ring.unaware = NULL;
+		STAILQ_INIT(&ring.unnoticed);
+	}
 	/* The others lost an isolated host long ago. */
 	if (host == ring.isolated && !host->up) {
 		ring.isolated = NULL;
@@ -329,9 +447,13 @@ void corosync_pause(struct host *host)
 
 static void ring_tell_unaware(void *ctx)
 {
+	(void)ctx;
+	if (ring.unaware == NULL) {
+		return;
+	}
+
 	struct corosync_quorum *quorum = ring.quorum[ring.unaware->index];
 
-	(void)ctx;
 	ring.unaware = NULL;
 	while (!STAILQ_EMPTY(&ring.unnoticed)) {
 		struct notice *notice = STAILQ_FIRST(&ring.unnoticed);
@@ -414,17 +536,20 @@ void corosync_quorum_destroy(struct corosync_quorum *quorum)
 	}
 }
 
-/* ---- the configuration of Corosync, which never changes ---- */
+/* ---- the configuration of Corosync ---- */
 
 int corosync_cmap_read(struct cluster_info *out_info, char *out_reason)
 {
 	out_reason[0] = '\0';
 	*out_info = (struct cluster_info){ .name = "sim",
 					   .self = world.running->host->index + 1,
-					   .two_node = world.host_count == 2,
-					   .count = world.host_count };
+					   .two_node = is_two_node() };
 	for (unsigned int i = 0; i < world.host_count; i++) {
-		struct cluster_node *node = &out_info->node[i];
+		if (world.host[i].is_removed) {
+			continue;
+		}
+
+		struct cluster_node *node = &out_info->node[out_info->count++];
 
 		node->nodeid = i + 1;
 		snprintf(node->name, sizeof(node->name), "%.7s", world.host[i].node);
@@ -435,7 +560,12 @@ int corosync_cmap_read(struct cluster_info *out_info, char *out_reason)
 
 uint32_t cluster_node_place(const struct cluster_info *info, uint32_t nodeid)
 {
-	return nodeid >= 1 && nodeid <= info->count ? nodeid - 1 : VX_NODES_MAX;
+	for (uint32_t i = 0; i < info->count; i++) {
+		if (info->node[i].nodeid == nodeid) {
+			return i;
+		}
+	}
+	return VX_NODES_MAX;
 }
 
 const struct cluster_node *cluster_node_find(const struct cluster_info *info, uint32_t nodeid)

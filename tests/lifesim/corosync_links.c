@@ -89,7 +89,8 @@ int corosync_links_read(struct corosync_reader *reader, const struct cluster_inf
 		for (unsigned int number = 0; number < LINK_COUNT; number++) {
 			struct corosync_link *link = &out_links->node[i].link[number];
 
-			network_address(&world.host[i], number, link->address);
+			network_address(&world.host[info->node[i].nodeid - 1], number,
+					link->address);
 			link->is_connected = true;
 		}
 	}

@@ -14,6 +14,7 @@
 #include "tests/lifesim/local.h"
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/network.h"
+#include "tests/lifesim/owners.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
 #include "tests/lifesim/sites.h"
@@ -30,9 +31,10 @@
 struct effect {
 	LIST_ENTRY(effect) link;
 	enum fault_kind kind;
-	struct host *host;     /* NULL: the disk refuses writes */
-	struct san_disk *disk; /* NULL: the host is off, or its data link is cut */
-	uint64_t peers, way;   /* of a link */
+	struct host *host;	/* NULL: the disk refuses writes */
+	struct san_disk *disk;	/* NULL: the host is off, or its data link is cut */
+	uint64_t peers, way;	/* of a link */
+	struct process *daemon; /* that hangs */
 	bool is_timed, has_ended;
 };
 
@@ -95,6 +97,10 @@ static unsigned int effect_disks(const struct effect *effect)
 		return 1u << (effect->disk - san.disk);
 	}
 
+	if (effect->daemon != NULL && strcmp(effect->daemon->name, "vxconfigd") == 0) {
+		return 0;
+	}
+
 	unsigned int disks = effect->kind != FAULT_cable ? local_disks_of(effect->host) : 0;
 
 	for (unsigned int i = 0; effect->kind == FAULT_link && i < world.host_count; i++) {
@@ -139,6 +145,11 @@ static void effect_switch(const struct effect *effect, bool on)
 		world_trace("FAULT %s %s %s", host->node, on ? "loses" : "regains",
 			    effect->kind == FAULT_link ? "its data links" : "a data link");
 		links_switch(effect, on);
+	} else if (effect->daemon != NULL) {
+		world_trace("FAULT %s on %s %s", effect->daemon->name, effect->daemon->host->node,
+			    on ? "hangs" : "goes on");
+		effect->daemon->hangs_since_us = on ? world.now_us : 0;
+		world_wake();
 	} else if (disk == NULL) {
 		assert(host != NULL);
 		world_trace("FAULT %s %s its power", host->node, on ? "loses" : "regains");
@@ -592,8 +603,61 @@ void faults_play_heal(const struct step *step)
 			has_healed = true;
 		}
 	}
-	if (!has_healed) {
+	if (!has_healed && step->result != RESULT_ANY) {
 		world_fail("EXPECT there is no such fault to heal");
+	}
+}
+
+void faults_heal_all(void)
+{
+	for (struct effect *at = LIST_FIRST(&effects); at != NULL; at = LIST_NEXT(at, link)) {
+		effect_end(at);
+	}
+}
+
+void faults_play_hang_daemon(const struct step *step)
+{
+	struct host *host = step_host(step);
+	struct process *daemon = process_find(host, script_words(DAEMON_WORDS, 1u << step->daemon));
+
+	if (daemon == NULL) {
+		world_fail("EXPECT the daemon does not run");
+	}
+	faults.begun++;
+	effect_add((struct effect){ .kind = FAULT_daemon, .host = host, .daemon = daemon },
+		   FOREVER);
+}
+
+void faults_play_lose_disks(const struct step *step)
+{
+	const unsigned int disks = local_disks_of(step_host(step));
+
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if ((disks & 1u << i) != 0) {
+			faults_note(FAULT_death);
+			faults_note_disks(FAULT_death, 1u << i);
+			fault_death(step, &san.disk[i]);
+		}
+	}
+}
+
+void faults_swap_disk(struct san_disk *disk)
+{
+	world_trace("FAULT %s is swapped for a blank disk", disk->name);
+	faults.changed_us = world.now_us;
+	faults_note(FAULT_death);
+	faults_note_disks(FAULT_death, 1u << (disk - san.disk));
+	write_cache_flush(disk);
+	san_swap(disk);
+	owners_on_wipe(disk);
+}
+
+void faults_play_swap(const struct step *step)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		if (selects(step->disks, i)) {
+			faults_swap_disk(&san.disk[i]);
+		}
 	}
 }
 

@@ -96,6 +96,10 @@ struct san_disk;
 void faults_cut_disk(const struct san_disk *disk, uint64_t duration_us);
 /* The disk loses half of the blocks that were not flushed. */
 void faults_lose_cache(struct san_disk *disk);
+/* A blank disk takes its place and its name. */
+void faults_swap_disk(struct san_disk *disk);
+/* Ends each fault that can end. */
+void faults_heal_all(void);
 /* Keeps the content of the disk; gives it back; inverts one byte. */
 void faults_save_disk(const struct san_disk *disk);
 void faults_roll_back(struct san_disk *disk);

@@ -80,7 +80,8 @@ void fencings_play_wake(const struct step *step)
 
 	world_trace("FAULT %s wakes", host->node);
 	note_loss();
-	world_wake(host);
+	host->is_paused = false;
+	world_wake();
 	corosync_wake();
 }
 

@@ -321,7 +321,7 @@ int front_transfer(const struct front_io *io)
 
 /* ---- a volume that stays open ---- */
 
-static struct transfer held[HOSTS_MAX];
+static struct transfer *held[HOSTS_MAX];
 
 static void hold_on_open(struct opening *opening, int error, const char *reason)
 {
@@ -332,24 +332,28 @@ static void hold_on_open(struct opening *opening, int error, const char *reason)
 	thread_wake(transfer->thread);
 }
 
-bool front_hold(const struct host *host, const char *name)
+struct transfer *front_open(const struct host *host, const char *name, uint64_t limit_us)
 {
-	struct transfer *transfer = &held[host->index];
 	struct device *device = device_find_named(host, name);
 
-	if (device == NULL || (transfer->device != NULL && transfer->device->vxiod->alive)) {
-		return false;
+	if (device == NULL) {
+		return NULL;
 	}
+
+	struct transfer *transfer = world_alloc(sizeof(*transfer));
+
 	*transfer =
 		(struct transfer){ .opening = { .how = "sim", .write = true, .done = hold_on_open },
 				   .device = device,
 				   .thread = thread_self() };
 	world_later(1, device->vxiod, transfer_open, transfer);
-	if (!thread_wait(60 * SECONDS)) {
-		return false;
-	}
-	transfer->device = transfer->error == 0 ? device : NULL;
-	return transfer->error == 0;
+	return thread_wait(limit_us) && transfer->error == 0 ? transfer : NULL;
+}
+
+bool front_is_open(const struct transfer *transfer)
+{
+	return transfer != NULL && transfer->device->vxiod->alive &&
+	       transfer->device->volume != NULL;
 }
 
 static void hold_end(void *ctx)
@@ -357,18 +361,29 @@ static void hold_end(void *ctx)
 	transfer_end(ctx, 0);
 }
 
-bool front_release(const struct host *host)
+bool front_close(struct transfer *transfer, uint64_t limit_us)
 {
-	struct transfer *transfer = &held[host->index];
-
-	if (transfer->device == NULL || transfer->device->volume == NULL) {
-		transfer->device = NULL;
+	if (!front_is_open(transfer)) {
 		return false;
 	}
+	transfer->thread = thread_self();
 	world_later(1, transfer->device->vxiod, hold_end, transfer);
+	return thread_wait(limit_us);
+}
 
-	const bool is_closed = thread_wait(SECONDS);
+bool front_hold(const struct host *host, const char *name)
+{
+	if (held[host->index] != NULL && held[host->index]->device->vxiod->alive) {
+		return false;
+	}
+	held[host->index] = front_open(host, name, 60 * SECONDS);
+	return held[host->index] != NULL;
+}
 
-	transfer->device = NULL;
-	return is_closed;
+bool front_release(const struct host *host)
+{
+	struct transfer *transfer = held[host->index];
+
+	held[host->index] = NULL;
+	return front_close(transfer, SECONDS);
 }

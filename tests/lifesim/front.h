@@ -25,7 +25,13 @@ void front_renew_devices(const struct host *host);
  * that has left data returns -EOPNOTSUPP.
  */
 int front_transfer(const struct front_io *io);
-/* Opens the volume and keeps it open, one for each host. Returns false if that fails. */
+/* Opens the volume and keeps it open. Returns NULL if that fails, or takes too long. */
+struct transfer *front_open(const struct host *host, const char *name, uint64_t limit_us);
+/* Both return false if the device has gone. */
+bool front_is_open(const struct transfer *transfer);
+bool front_close(struct transfer *transfer, uint64_t limit_us);
+
+/* The same with one volume for each host. Returns false if that fails. */
 bool front_hold(const struct host *host, const char *name);
 /* Closes it. Returns false if its device has gone meanwhile. */
 bool front_release(const struct host *host);

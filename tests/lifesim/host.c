@@ -39,6 +39,9 @@ static void host_on_process_end(struct process *process)
 		while (process_find(process->host, "application") != NULL) {
 			process_kill(process_find(process->host, "application"));
 		}
+		while (process_find(process->host, "service") != NULL) {
+			process_kill(process_find(process->host, "service"));
+		}
 	}
 }
 
@@ -139,6 +142,9 @@ static void host_boot_when_fenced(void *ctx)
 {
 	struct host *host = ctx;
 
+	if (host->is_removed) {
+		return;
+	}
 	if (fencer_is_pending(host) || host->power_cuts > 0) {
 		world_later(world_delay(100 * MS, SECONDS), NULL, host_boot_when_fenced, host);
 	} else {
@@ -161,7 +167,7 @@ void host_crash(struct host *host, uint64_t off_us)
 	if (!host->up) {
 		return;
 	}
-	host->up = false;
+	host->up = host->is_paused = false;
 	while (host_first_process(host) != NULL) {
 		process_kill(host_first_process(host));
 	}

@@ -151,6 +151,9 @@ static bool disk_awaits_view(unsigned int index)
 
 static bool disk_is_failing(const struct san_disk *disk)
 {
+	if (disk->host == NULL) {
+		return !san_is_shared(disk) || disk->refuses_writes > 0;
+	}
 	return !disk->host->up || !san_is_reachable(disk, disk->host) || disk->refuses_writes > 0 ||
 	       disk_awaits_view((unsigned int)(disk - san.disk));
 }

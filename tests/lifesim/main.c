@@ -11,6 +11,7 @@
 #include "tests/lifesim/run.h"
 #include "tests/lifesim/script_value.h"
 #include "tests/lifesim/shrink.h"
+#include "tests/lifesim/stories.h"
 #include "tests/lifesim/tally.h"
 #include "tests/sim/runner.h"
 
@@ -19,6 +20,7 @@ static struct {
 	uint64_t seed;
 	uint64_t first, count, begin; /* of the seeds */
 	const char *script, *counts;
+	struct stories_options stories;
 	bool keeps_going, needs_coverage, checks_mutants, shrinks;
 	bool *has_failed; /* shared with all jobs; set only with keeps_going */
 } options = { .story.kinds = FAULTS_DRAWN };
@@ -159,6 +161,8 @@ static int usage(FILE *out)
 	fputs("usage: vxlifesim [OPTION...] --script FILE\n"
 	      "       vxlifesim [OPTION...] --seed N\n"
 	      "       vxlifesim [OPTION...] --seeds N | --seconds S [--first N] [--jobs N]\n"
+	      "       vxlifesim [OPTION...] --troubles 1|2|3 [--match PATTERN] [--part K/N]\n"
+	      "       vxlifesim [OPTION...] --story NAME\n"
 	      "       vxlifesim --counts FILE --coverage\n"
 	      "       vxlifesim --mutants [NAME]\n"
 	      "       vxlifesim --verbs\n\n"
@@ -169,6 +173,11 @@ static int usage(FILE *out)
 	      "  --keep-going      print one line for each seed that fails, and do not stop\n"
 	      "  --begin N         begin with this one of the --seeds, and play the lower ones "
 	      "last\n"
+	      "  --troubles N      play the stories with one trouble, or up to two, or some with "
+	      "three\n"
+	      "  --match PATTERN   only those whose names match this shell pattern\n"
+	      "  --part K/N        only every Nth of the pairs or triples\n"
+	      "  --story NAME      play one story, and print its script\n"
 	      "  --repairs         always change stopped volumes, and use a temporary name\n"
 	      "  --moves           always split, join and move groups\n"
 	      "  --relayout        always change the layouts of volumes\n"
@@ -204,6 +213,10 @@ static bool option_take(int letter, const char *value)
 {
 	options.seed = letter == '1' ? runner_number(value) : options.seed;
 	options.script = letter == 'x' ? value : options.script;
+	options.stories.troubles = letter == 'u' ? runner_number(value) : options.stories.troubles;
+	options.stories.match = letter == 'H' ? value : options.stories.match;
+	options.stories.part = letter == 'p' ? value : options.stories.part;
+	options.stories.name = letter == 'y' ? value : options.stories.name;
 	options.counts = letter == 'C' ? value : options.counts;
 	draw_favours = letter == 'a' ? value : draw_favours;
 	world.trace |= letter == 't';
@@ -236,7 +249,9 @@ static const struct option longs[] = {
 	{ "script", required_argument, NULL, 'x' },  { "shrink", no_argument, NULL, 'r' },
 	{ "counts", required_argument, NULL, 'C' },  { "local", no_argument, NULL, 'L' },
 	{ "ioship", no_argument, NULL, 'I' },	     { "fencings", no_argument, NULL, 'F' },
-	{ "begin", required_argument, NULL, 'b' },   { NULL, 0, NULL, 0 },
+	{ "begin", required_argument, NULL, 'b' },   { "troubles", required_argument, NULL, 'u' },
+	{ "match", required_argument, NULL, 'H' },   { "part", required_argument, NULL, 'p' },
+	{ "story", required_argument, NULL, 'y' },   { NULL, 0, NULL, 0 },
 };
 
 int main(int argc, char **argv)
@@ -262,7 +277,8 @@ int main(int argc, char **argv)
 	}
 
 	const int modes = (options.seed != 0) + (runner.seeds != 0) + options.checks_mutants +
-			  (options.script != NULL);
+			  (options.script != NULL) + (options.stories.troubles != 0) +
+			  (options.stories.name != NULL);
 	const bool only_judges = modes == 0 && options.counts != NULL && options.needs_coverage;
 
 	if (optind + options.checks_mutants < argc || runner.jobs < 1 || modes + only_judges != 1) {
@@ -281,6 +297,10 @@ int main(int argc, char **argv)
 	}
 	if (options.checks_mutants) {
 		return mutants_check(argv[optind]) ? 0 : 1;
+	}
+	if (options.stories.troubles != 0 || options.stories.name != NULL) {
+		options.stories.jobs = runner.jobs;
+		return stories_play(&options.stories);
 	}
 	if (options.script != NULL) {
 		return script_play(options.script);

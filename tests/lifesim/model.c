@@ -397,7 +397,7 @@ static void volume_follow(const Vx__Config *config, const Vx__Vol *vol)
 	links_on_change(volume, config, vol->link);
 	if (exempts(REPLACED, volume->forfeits) || vol->store != NULL) {
 		model_forget(volume);
-	} else if (model.starts_over) {
+	} else if (model.starts_over && !model.keeps_data) {
 		model_age(volume, faults.first_us ?: world.now_us);
 	} else if (vol->restored == volume->vol->restored || volume->goes_back) {
 		/* It has the same content, or the command calls model_age(). */

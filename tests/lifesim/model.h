@@ -53,6 +53,7 @@ struct model {
 	size_t count;
 	const Vx__Config *config; /* the newest that was loaded */
 	bool starts_over;  /* The administrator accepts whichever configuration is loaded next. */
+	bool keeps_data;   /* ... but not the loss of a write. */
 	bool goes_back;	   /* The next one comes from a backup, and may have a lower version. */
 	bool is_splitting; /* Volumes may leave for another group. */
 	uint32_t last_stamp;

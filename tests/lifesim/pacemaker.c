@@ -30,7 +30,8 @@ struct pacemaker {
 
 static uint64_t stopping; /* a bit for each host */
 static struct fence *fencers[HOSTS_MAX];
-static bool pending[HOSTS_MAX], was_cut_off[HOSTS_MAX], is_broken;
+static bool pending[HOSTS_MAX], was_cut_off[HOSTS_MAX];
+static unsigned int breaks; /* of the fencer, which are not repaired yet */
 
 /* ---- fencing ---- */
 
@@ -61,10 +62,10 @@ static void fencer_finish(void *ctx)
 	if (!pending[host->index]) {
 		return;
 	}
-	if (was_cut_off[host->index] && host->up && !corosync_is_isolated(host) && is_broken) {
+	if (was_cut_off[host->index] && host->up && !corosync_is_isolated(host) && breaks > 0) {
 		world_trace("the fencing of %s has failed", host->node);
 		pending[host->index] = false;
-	} else if (is_broken) {
+	} else if (breaks > 0) {
 		world_later(SECONDS, NULL, fencer_finish, host);
 	} else {
 		host_crash(host, SECONDS);
@@ -72,9 +73,14 @@ static void fencer_finish(void *ctx)
 	}
 }
 
-void fencer_set_broken(bool broken)
+void fencer_set_broken(bool is_broken)
 {
-	is_broken = broken;
+	breaks = is_broken ? breaks + 1 : breaks - (breaks > 0);
+}
+
+bool fencer_is_broken(void)
+{
+	return breaks > 0;
 }
 
 void fencer_begin(struct host *host)

@@ -16,6 +16,7 @@
 #include "tests/lifesim/local.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/tally.h"
+#include "tests/lifesim/verdicts.h"
 #include "vxconfigd/metadata/record/record.h"
 
 #define STOP_LIMIT_S 100
@@ -168,7 +169,7 @@ static int stop_main(void *ctx)
 	operation->missed_since_us = time_before(world.now_us, MARKED_US);
 	faults.changed_us = world.now_us;
 	if (evaluates(STOP, restart_is_sound()) && !host->has_left &&
-	    !exempts(STOP_WAITS, stop_may_wait())) {
+	    !exempts(STOP_WAITS, stop_may_wait() || verdicts_may_keep_host(host))) {
 		world_fail("STOP host %s does not leave within %d s", host->node, STOP_LIMIT_S);
 	}
 	return 0;
@@ -219,6 +220,32 @@ void restarts_play_reboot(const struct step *step)
 			thread_sleep(POLL_US);
 		}
 	}
+}
+
+static uint64_t hosts_shut_down;
+
+void restarts_play_shut_down(const struct step *step)
+{
+	const uint64_t hosts = step_hosts(step) & hosts_out() & ~hosts_shut_down;
+
+	for (struct host *host = world.host; host < world.host + world.host_count; host++) {
+		if ((hosts & 1u << host->index) != 0 && !host->is_starting && host->up) {
+			hosts_shut_down |= 1u << host->index;
+			operations[host->index].boots++;
+			host->power_cuts++;
+			host_reboot(host);
+		}
+	}
+}
+
+void restarts_play_boot(const struct step *step)
+{
+	const uint64_t hosts = step_hosts(step) & hosts_shut_down;
+
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		world.host[i].power_cuts -= hosts >> i & 1;
+	}
+	hosts_shut_down &= ~hosts;
 }
 
 /* ---- starting ---- */

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/text.h"
+#include "tests/lifesim/files.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/tally.h"
 
@@ -48,15 +49,55 @@ __attribute__((noreturn)) static void run_child(struct script *script, void (*dr
 	setrlimit(RLIMIT_CPU, &cpu);
 	world.failed = run_on_failure;
 	player_run(script, draw, run_on_line);
-	tally_end_run();
+	run_end(false);
+}
+
+void run_end(bool is_void)
+{
+	if (!is_void) {
+		tally_end_run();
+	}
+	outcome->is_void = is_void;
 	outcome->failure[0] = '\0';
 	_exit(0);
 }
 
-static void run(struct script *script, void (*draw)(void))
+static void run_await(pid_t pid)
 {
 	int status = 0;
 
+	if (pid < 0 || waitpid(pid, &status, 0) != pid) {
+		run_on_failure("SETUP the run cannot be started");
+	} else if (WIFSIGNALED(status)) {
+		snprintf(outcome->failure, FAILURE_SIZE, "CRASH %s", strsignal(WTERMSIG(status)));
+	}
+}
+
+const struct outcome *run_branch(void (*fn)(void *ctx), void *ctx)
+{
+	struct process *const running = world.running;
+	const size_t script_length = strlen(outcome->script);
+
+	world.running = NULL; /* The calls of libc are the real ones then. */
+	files_keep();
+	run_on_failure("CRASH a program has called exit()");
+
+	const pid_t pid = fork();
+
+	if (pid == 0) {
+		world.running = running;
+		fn(ctx);
+		run_end(false);
+	}
+	run_await(pid);
+	outcome->script[script_length] = '\0';
+	files_put_back();
+	world.running = running;
+	return outcome;
+}
+
+static void run(struct script *script, void (*draw)(void))
+{
 	if (outcome_owner != getpid()) {
 		outcome_owner = getpid();
 		outcome = world_alloc_shared(sizeof(*outcome));
@@ -72,11 +113,7 @@ static void run(struct script *script, void (*draw)(void))
 	if (pid == 0) {
 		run_child(script, draw);
 	}
-	if (pid < 0 || waitpid(pid, &status, 0) != pid) {
-		run_on_failure("SETUP the run cannot be started");
-	} else if (WIFSIGNALED(status)) {
-		snprintf(outcome->failure, FAILURE_SIZE, "CRASH %s", strsignal(WTERMSIG(status)));
-	}
+	run_await(pid);
 	nftw(world.dir, remove_entry, 16, FTW_DEPTH | FTW_PHYS);
 }
 
@@ -86,6 +123,12 @@ const struct outcome *run_seed(uint64_t seed, const struct story_options *option
 
 	story_begin(seed, options, &script);
 	run(&script, story_draw);
+	return outcome;
+}
+
+const struct outcome *run_drawn(struct script *script, void (*draw)(void))
+{
+	run(script, draw);
 	return outcome;
 }
 

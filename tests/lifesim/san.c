@@ -33,6 +33,7 @@ struct transfer {
 	struct san_disk *disk;
 	struct process *process;
 	uint64_t issued_us;
+	unsigned int swaps; /* of the disk, when it was opened */
 	int result;
 };
 
@@ -46,6 +47,7 @@ struct san san;
 static struct {
 	struct san_disk *disk;
 	const struct process *process;
+	unsigned int swaps;
 } open_files[FDS_MAX];
 
 void san_create(unsigned int disk_count)
@@ -122,6 +124,7 @@ void san_attach(int fd, struct san_disk *disk)
 	}
 	open_files[fd].disk = disk;
 	open_files[fd].process = world.running;
+	open_files[fd].swaps = disk != NULL ? disk->swaps : 0;
 }
 
 struct san_disk *san_disk_of_fd(int fd)
@@ -146,13 +149,25 @@ WRAP(int, udid_of_fd, int fd, char *out_udid)
 	if (disk == NULL) {
 		return -ENODEV;
 	}
-	snprintf(out_udid, UDID_SIZE, "naa.6001405%d", (int)(disk - san.disk));
+	snprintf(out_udid, UDID_SIZE, "naa.6001405%u",
+		 (unsigned int)(disk - san.disk) + open_files[fd].swaps * DISKS_MAX);
 	return 0;
 }
 
 WRAP(bool, udid_is_global, const char *udid)
 {
 	return udid[0] != '\0';
+}
+
+void san_swap(struct san_disk *disk)
+{
+	if (madvise(disk->bytes, DISK_BYTES, MADV_DONTNEED) != 0) {
+		abort();
+	}
+	memset(disk->is_used, false, sizeof(disk->is_used));
+	disk->swaps++;
+	disk->dead = false;
+	disk->bad_offset = 0;
 }
 
 void san_fill(void)
@@ -230,7 +245,7 @@ static int transfer_perform(const struct transfer *transfer)
 	if (io->fd < 0) {
 		return -EBADF;
 	}
-	if (!san_is_reachable(disk, transfer->process->host) ||
+	if (!san_is_reachable(disk, transfer->process->host) || transfer->swaps != disk->swaps ||
 	    io->offset + io->length > DISK_BYTES || disk_refuses(disk, io)) {
 		return -EIO;
 	}
@@ -305,10 +320,11 @@ void san_submit(const struct san_io *io)
 	uint64_t delay_us = world_delay(50, 4 * MS);
 
 	*transfer =
-		(struct transfer){ *io, san_disk_of_fd(io->fd), world.running, world.now_us, 0 };
+		(struct transfer){ *io, san_disk_of_fd(io->fd), world.running, world.now_us, 0, 0 };
 	if (transfer->disk != NULL) {
 		struct san_path *path = &transfer->disk->path[world.running->host->index];
 
+		transfer->swaps = open_files[io->fd].swaps;
 		delay_us += path->slowdowns > 0 ? path->delay_us : 0;
 		if (io->op == SAN_WRITE && io->data == NULL && path->slowdowns > 0) {
 			path->holes_end_us = MAX(path->holes_end_us, world.now_us) + delay_us;

@@ -30,6 +30,7 @@ struct san_disk {
 	bool dead; /* It never returns. */
 	unsigned int refuses_writes, refuses_new_blocks, overwrites_need_space, refuses_holes;
 	bool ignores_holes;
+	unsigned int swaps;  /* So often a blank disk has taken its place. */
 	uint64_t bad_offset; /* of a sector that is unreadable until it is written; 0: none */
 };
 
@@ -56,6 +57,8 @@ struct san_io {
 void san_create(unsigned int disk_count);
 /* Gives the public regions the bytes of a former user. */
 void san_fill(void);
+/* A blank disk with another WWID takes the place. What had the old one open gets errors. */
+void san_swap(struct san_disk *disk);
 struct san_disk *san_disk_at_path(const char *path);
 /* Returns the disk whose label has this id, or NULL. */
 struct san_disk *san_disk_with_id(const char *diskid);

@@ -96,7 +96,7 @@ static bool head_parse(struct parser *parser, struct script_head *head, const ch
 		return refuse(parser, "%s takes one value", verb);
 	}
 	if (strcmp(verb, "hosts") == 0) {
-		return count_parse(parser, value, 2, HOSTS_MAX, &head->hosts);
+		return count_parse(parser, value, 1, HOSTS_MAX, &head->hosts);
 	}
 	if (strcmp(verb, "disks") == 0) {
 		return count_parse(parser, value, 1, DISKS_MAX, &head->disks);

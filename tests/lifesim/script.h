@@ -13,7 +13,7 @@
 /* The bits follow the order of the words. */
 #define FEATURE_WORDS \
 	"shared takeover sites relayout repairs moves holes-ignored handovers local ioship " \
-	"reservations fencings ahead mixed devices used"
+	"reservations fencings ahead mixed devices used wait-for-all qdevice"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,
@@ -31,6 +31,8 @@ enum script_feature {
 	WITH_MIXED = 1 << 13,
 	WITH_DEVICES = 1 << 14,
 	WITH_USED = 1 << 15,
+	WITH_WAIT_FOR_ALL = 1 << 16,
+	WITH_QDEVICE = 1 << 17,
 };
 
 #define HOST_WORDS "a b c master slave"
@@ -48,6 +50,9 @@ enum { WAY_BOTH, WAY_OUT, WAY_IN, WAY_PORT, WAY_LARGE, WAY_COUNT };
 
 #define DURING_WORDS "deport away leave stop"
 enum { DURING_DEPORT, DURING_AWAY, DURING_LEAVE, DURING_STOP, DURING_COUNT };
+
+#define STATE_WORDS "up member connected"
+enum { STATE_UP, STATE_MEMBER, STATE_CONNECTED };
 
 enum { STATUS_FAILS = 256, STATUS_ANY };
 
@@ -68,6 +73,7 @@ struct step {
 	uint64_t for_us;		       /* FOREVER if not given */
 	uint64_t after_us, within_us, throughout_us, lag_us;
 	uint64_t choices, times, first, blocks, offset, status, result, daemon, site, during, way;
+	uint64_t state;
 	const char *command, *volume, *snapshot, *name;
 	const regex_t *on, *output, *lacks;
 };

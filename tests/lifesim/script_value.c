@@ -60,6 +60,7 @@ static const struct key {
 	{ "daemon", WORD, AT(daemon), DAEMON_WORDS },
 	{ "site", WORD, AT(site), SITE_WORDS },
 	{ "during", WORD, AT(during), DURING_WORDS },
+	{ "state", WORD, AT(state), STATE_WORDS },
 	{ "for", DURATION, AT(for_us), "" },
 	{ "after", DURATION, AT(after_us), "" },
 	{ "within", DURATION, AT(within_us), "" },

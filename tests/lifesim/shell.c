@@ -48,9 +48,9 @@ static const struct {
 int vxclustadm_main(int argc, char **argv);
 
 /* The other verbs of vxclustadm would reach the real machine. */
-#define CLUSTER_VERBS "nodestate nidmap setmaster startnode stopnode maystop resourcestate"
+#define CLUSTER_VERBS "nodestate nidmap setmaster startnode stopnode maystop resourcestate reinit"
 
-/* The real function asks in child processes. A simulated daemon answers as long as it runs. */
+/* The real function asks in child processes. A simulated daemon answers unless it hangs. */
 WRAP(void, adm_daemons_ask, struct adm_daemon daemon[ADM_DAEMONS], unsigned int limit_ms,
      double stretch)
 {
@@ -64,7 +64,8 @@ WRAP(void, adm_daemons_ask, struct adm_daemon daemon[ADM_DAEMONS], unsigned int 
 
 		daemon[i] = (struct adm_daemon){ .name = names[i],
 						 .pid = process != NULL ? process->pid : 0,
-						 .answers = process != NULL };
+						 .answers = process != NULL &&
+							    process->hangs_since_us == 0 };
 	}
 }
 
@@ -178,7 +179,7 @@ Vx__Ipc *shell_ask(struct host *host, const char *service, Vx__Ipc *question, in
 {
 	struct question asked = { .service = service, .msg = question, .timeout_ms = timeout_ms };
 
-	if (host->up) {
+	if (host->up && !host->is_paused) {
 		process_wait(process_start(host, "query", question_main, &asked), FOREVER);
 	}
 	return asked.answer;

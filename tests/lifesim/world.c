@@ -22,7 +22,7 @@ struct world world;
 
 static struct turns turns;
 static uint64_t order;
-static STAILQ_HEAD(, event) missed = STAILQ_HEAD_INITIALIZER(missed); /* by the paused host */
+static STAILQ_HEAD(, event) missed = STAILQ_HEAD_INITIALIZER(missed); /* by what does not run */
 
 void *world_alloc(size_t size)
 {
@@ -65,9 +65,8 @@ void world_cancel(struct event *event)
 	event->fn = NULL;
 }
 
-void world_wake(struct host *host)
+void world_wake(void)
 {
-	host->is_paused = false;
 	while (!STAILQ_EMPTY(&missed)) {
 		struct event *event = STAILQ_FIRST(&missed);
 
@@ -87,7 +86,7 @@ void world_step(void)
 
 	world.now_us = event->at_us;
 	if (event->process != NULL && event->process->host != NULL &&
-	    event->process->host->is_paused) {
+	    (event->process->host->is_paused || event->process->hangs_since_us != 0)) {
 		STAILQ_INSERT_TAIL(&missed, event, link);
 		return;
 	}

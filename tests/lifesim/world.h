@@ -30,9 +30,11 @@ struct host {
 	bool is_paused;		       /* Its processes do not run, but its clock does. */
 	bool is_starting, is_stopping; /* Pacemaker is starting or stopping vxha on it. */
 	bool stays_out;		       /* Its supervisor does not let it join the cluster. */
-	bool has_left; /* The step "stop" has taken it out, and it has not joined since. */
+	bool has_left;	 /* The step "stop" has taken it out, and it has not joined since. */
+	bool is_removed; /* Corosync's node list no longer has it. */
 	unsigned int boots;
 	uint64_t booted_us;
+	uint64_t apart_us;	    /* It was in a ring of its own until then. */
 	unsigned int power_cuts;    /* the faults that keep it off */
 	uint64_t encrypts_since_us; /* Its Corosync does; 0: it does not. */
 	int64_t clock_offset_ms;
@@ -45,7 +47,8 @@ struct process {
 	const char *name;
 	pid_t pid;
 	bool alive, is_daemon;
-	int status; /* once it has ended: its exit code, or minus the signal */
+	uint64_t hangs_since_us; /* It does not run, but its host does; 0: it runs. */
+	int status;		 /* once it has ended: its exit code, or minus the signal */
 	uint64_t began_us, ended_us;
 	struct thread *waiter;
 	FILE *output;				/* NULL, or its stdout and stderr */
@@ -86,8 +89,8 @@ uint64_t world_delay(uint64_t low, uint64_t high);
 struct event *world_later(uint64_t delay_us, struct process *process, event_fn *fn, void *ctx);
 /* The event must not have happened yet. */
 void world_cancel(struct event *event);
-/* The events that the paused host has missed happen now. */
-void world_wake(struct host *host);
+/* The events that a paused host or a hanging process has missed happen now, if it runs again. */
+void world_wake(void);
 /* Runs the next event. */
 void world_step(void);
 /* Shows a line under --trace. The next two also make it a line of the log. */
