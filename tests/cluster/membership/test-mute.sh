@@ -92,7 +92,8 @@ fatal_hang() {
 		wait_for 50 "the others go on without its old self (R29)" logged_after "$mark" "node=$node left: lost"
 		check "its vxiod has said why" output_has 'has not answered for [0-9]+ s: vxiod kills it' lab logs "$node"
 	else
-		wait_for 60 "the resource names it" says "$node" vxclust "$daemon \\(process [0-9]+\\) does not answer"
+		# The monitor may come before or after vxclustd has killed it.
+		wait_for 60 "the resource names it" says "$node" vxclust "vxiod (\\(process [0-9]+\\) does not answer|is not running)"
 		wait_for 60 "the others go on without its old self (R56)" logged_after "$mark" "node=$node left: aborted"
 		check "its vxclustd has said why" output_has 'vxiod .* hangs: no word for 20 s; killing it' lab logs "$node"
 	fi
