@@ -208,6 +208,14 @@ reload() {
 	run vxdg monitor 1 "activated as shared-write, not as shared-read"
 }
 
+reload_passes_through_sr() {
+	started || return
+	export OCF_RESKEY_activation=ro
+	echo '13 vxha vxdg ERROR V-80-1-1050 activation ro conflicts with sw on node b' >"$FAKE/fail.activation.ro"
+	(until grep -q activation=sr "$FAKE/calls"; do sleep 0.1; [ $((looks += 1)) -lt 200 ] || exit; done; rm "$FAKE/fail.activation.ro") &
+	run vxdg reload-agent 0 && wait && run vxdg monitor 0 && grep -x read-only "$FAKE/mode.data"
+}
+
 roles() {
 	member
 	ln -s /bin/true "$work/node/bin/crm_attribute"
@@ -625,6 +633,7 @@ check "they are tried again by reload and start" volumes_left_again
 check "volumes that cannot be asked for are a failure" startall_fails
 check "activation=off: imported only" activation_off
 check "a new activation mode without a restart" reload
+check "... also one that conflicts with the old mode of other nodes" reload_passes_through_sr
 check "an activation that is refused" activation_refused
 check "deactivated or deported behind our back is a failure" deactivated
 check "a group that is active already is taken over" taken_over
