@@ -7,8 +7,8 @@
 #	  another one that stops meanwhile
 #	- vxclustd: vxiod kills it, and the node is restarted or fenced; the others go on
 #	- vxiod: the resource says so, vxclustd kills it, and the node comes back; the others go on
-#	- vxiod, while Pacemaker looks away (maintenance), and another node dies: its node asks by itself to be fenced, and
-#	  does not wait for that vxiod twice
+#	- vxiod, while Pacemaker looks away (maintenance), and another node dies: vxclustd kills it, and its node leaves
+#	  without a fencing
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
 . "$TEST_DIR/../story/check.sh"
@@ -119,13 +119,13 @@ hang_and_loss() {
 	wait_for 30 "all six writers have acknowledged writes" writers_acked
 	inject "vxiod of $node hangs" lab pause "$node" vxiod
 	check "node $dead loses its power" lab crash "$dead"
-	wait_for 60 "node $node cannot go on" logged_after "$mark" "node=$node aborts: .*vxiod makes no progress \\(step 1[:)]"
-	wait_for 150 "it is fenced" fenced_more_than "$other" "$node" "$fences"
-	check "it asked for that itself" logged_after "$mark" "node=$node pacemaker: asked to fence it"
-	check "... and did not wait for its vxiod once more" not logged_after "$mark" "no progress \\(step 11[:)]"
+	wait_for 60 "node $node kills it" logged_after "$mark" "vxiod .* hangs: no word for 20 s"
+	wait_for 20 "... and leaves" logged_after "$mark" "node=$node is out of the cluster: .*vxiod was lost"
+	check "... before a step has timed out" not logged_after "$mark" "vxiod makes no progress"
 	wait_writers "$node" "$dead"
 	wait_for 150 "the writers of $other make progress" writers_grow "$other"
 	writers_stop "$other"
+	check_is "node $node was not fenced" "$fences" "$(fenced_count "$other" "$node")"
 	check "the maintenance ends" set_maintenance "$other" false
 	wait_for 150 "all nodes are members again" all_members
 	wait_for 150 "all resources are started" resources_started "$other"
