@@ -388,6 +388,7 @@
 	X(R55_STOP, "the I/O of a member without quorum fails when Pacemaker waits for a stop") \
 	X(R36_NAME, "the export of a dead disk ends when a new one gets its name") \
 	X(R32_SITE, "a host does not wait for the resync of a site that cannot return") \
+	X(T14_RESTART, "the restarted vxconfigd of a member need not see all disks") \
 	X(T14_NEWEST, "the member that remembers the newest configuration of a disabled group becomes master") \
 	X(V77_FULL, "no plex is reattached on a disk that has no room for its heartbeat") \
 	X(V55_VIEW, "a failed request waits for the confirmation of an outage also after a long reconfiguration") \

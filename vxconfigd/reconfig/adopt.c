@@ -11,6 +11,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/link/iod_link.h"
@@ -333,7 +334,8 @@ static void adopt_try(struct adopt *adopt, struct group *group, Vx__Config *conf
 		return;
 	}
 	if (cview_is_joiner(configd->cluster.view, configd->cluster.self) &&
-	    !cview_is_master(&configd->cluster)) {
+	    !cview_is_master(&configd->cluster) &&
+	    (!configd->steps->rejoining || LIFE_MUTANT(T14_RESTART))) {
 		adopt_check_disks(configd, config, view);
 	}
 	adopt_content(adopt, group, config);
