@@ -130,7 +130,7 @@ static void adm_state_send(struct node *node, struct ipc_peer *peer, uint64_t co
 	Vx__Ipc msg = VX__IPC__INIT;
 	Vx__AdmState state = VX__ADM_STATE__INIT;
 	Vx__NodeInfo info[VX_NODES_MAX];
-	const struct packet_names names = { node_name, node_addr, node, node->info.count };
+	const struct packet_names names = node_packet_names(node);
 	const struct view *view = view_current(node->core);
 	const struct node_work *leave = node_work_of(node, VX__STEP__STEP_LEAVE);
 	char detail[VX_REASON_MAX], waits[VX_REASON_MAX];

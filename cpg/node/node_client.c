@@ -277,7 +277,7 @@ void node_client_registered(struct node *node, enum node_client client)
 	Vx__Ipc msg = VX__IPC__INIT;
 	Vx__Registered registered = VX__REGISTERED__INIT;
 	Vx__RingTiming timing = node_ring_timing(node);
-	const struct packet_names names = { node_name, node_addr, node, node->info.count };
+	const struct packet_names names = node_packet_names(node);
 	const struct view *view =
 		view_is_stored(node->core) ? view_current(node->core) : NULL; /* R7 */
 	Vx__View *words = view != NULL
@@ -323,7 +323,7 @@ void node_client_ring_timing(struct node *node)
 void node_client_view(struct node *node)
 {
 	Vx__Ipc msg = VX__IPC__INIT;
-	const struct packet_names names = { node_name, node_addr, node, node->info.count };
+	const struct packet_names names = node_packet_names(node);
 	Vx__View *words = packet_view_make(view_current(node->core), &names, node->info.self,
 					   node->info.name);
 

@@ -270,6 +270,11 @@ struct node {
 void node_event(struct node *node, const struct view_event *event);
 const char *node_name(void *ctx, uint32_t nodeid);
 const char *node_addr(void *ctx, uint32_t nodeid);
+
+static inline struct packet_names node_packet_names(struct node *node)
+{
+	return (struct packet_names){ node_name, node_addr, node, node->info.count };
+}
 const char *node_self_name(const struct node *node);
 void node_abort(struct node *node, const char *reason);
 void node_fencing_ask(struct node *node);

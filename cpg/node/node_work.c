@@ -153,7 +153,7 @@ static void work_send(struct node_work *work, enum node_client client)
 	struct node *node = work->node;
 	Vx__Ipc msg = VX__IPC__INIT;
 	Vx__StepRun run = VX__STEP_RUN__INIT;
-	const struct packet_names names = { node_name, node_addr, node, node->info.count };
+	const struct packet_names names = node_packet_names(node);
 	const struct view *view = work->has_view ? &work->view : view_current(node->core);
 	Vx__View *words = view != NULL
 				  ? packet_view_make(view, &names, node->info.self, node->info.name)
