@@ -436,13 +436,19 @@ void faults_save_disk(const struct san_disk *disk)
 	*saved = memcpy(*saved ?: world_alloc(DISK_BYTES), disk->bytes, DISK_BYTES);
 }
 
+/* The bytes of the disk are about to be replaced, those in its cache too. */
+static void replacement_begin(struct san_disk *disk, enum fault_kind kind)
+{
+	faults.changed_us = world.now_us;
+	faults_note(kind);
+	faults_note_disks(kind, 1u << (disk - san.disk));
+	write_cache_flush(disk);
+}
+
 void faults_roll_back(struct san_disk *disk)
 {
 	world_trace("FAULT %s is rolled back", disk->name);
-	faults.changed_us = world.now_us;
-	faults_note(FAULT_rollback);
-	faults_note_disks(FAULT_rollback, 1u << (disk - san.disk));
-	write_cache_flush(disk);
+	replacement_begin(disk, FAULT_rollback);
 	memcpy(disk->bytes, saved_bytes[disk - san.disk], DISK_BYTES);
 }
 
@@ -644,10 +650,7 @@ void faults_play_lose_disks(const struct step *step)
 void faults_swap_disk(struct san_disk *disk)
 {
 	world_trace("FAULT %s is swapped for a blank disk", disk->name);
-	faults.changed_us = world.now_us;
-	faults_note(FAULT_death);
-	faults_note_disks(FAULT_death, 1u << (disk - san.disk));
-	write_cache_flush(disk);
+	replacement_begin(disk, FAULT_death);
 	san_swap(disk);
 	owners_on_wipe(disk);
 }
