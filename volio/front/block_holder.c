@@ -259,6 +259,13 @@ static bool device_is_due(const struct block_device *device)
 		(!volume->conf->exclusive || block_lease_is_held(volume)));
 }
 
+/* V234: a user that is no process can be a mount that came and went between two searches. */
+static bool device_has_unknown_user(const struct block_device *device)
+{
+	return device->volume->holder.found != VX__USE_KIND__USE_NONE && !device->use.is_mounted &&
+	       device->use.pid == 0;
+}
+
 /* Raw sharing never has a holder, so the searches for one become rare. */
 static void device_plan_next(struct block_device *device)
 {
@@ -307,7 +314,7 @@ static void search_begin(struct block_front *front)
 	for (struct block_device *at = LIST_FIRST(&front->devices); at != NULL;
 	     at = LIST_NEXT(at, link)) {
 		if (device_is_shared(at) && (front->search.needs_mounts || device_is_due(at))) {
-			search_add(&search, at, device_is_due(at));
+			search_add(&search, at, device_is_due(at) || device_has_unknown_user(at));
 		}
 	}
 	front->search.needs_mounts = false;

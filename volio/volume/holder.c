@@ -11,7 +11,7 @@
 
 #define USES_PER_MESSAGE 64
 #define EPOCH_UNKNOWN UINT64_MAX
-#define FLUSH_WAIT_MS 1000
+#define FLUSH_WAIT_MS 5000
 #define NODE_LOST 0 /* in place of the holder's id, until the next view */
 
 static bool holder_is_self(const struct volume *volume)
