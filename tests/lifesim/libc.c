@@ -21,6 +21,8 @@
 #include "tests/lifesim/san.h"
 #include "tests/lifesim/wrap.h"
 
+#define BOOT_ID_FD INT_MAX /* vxconfigd reads that file for each request. */
+
 /* ---- disks and eventfds ---- */
 
 WRAP(int, open, const char *path, int flags, mode_t mode)
@@ -28,6 +30,9 @@ WRAP(int, open, const char *path, int flags, mode_t mode)
 	if (strncmp(path, "/proc/0/", strlen("/proc/0/")) == 0) { /* Applications have pid 0. */
 		errno = ENOENT;
 		return -1;
+	}
+	if (strcmp(path, "/proc/sys/kernel/random/boot_id") == 0) {
+		return BOOT_ID_FD;
 	}
 
 	struct san_disk *disk = san_disk_at_path(path);
@@ -114,6 +119,9 @@ WRAP(int, eventfd, unsigned int count, int flags)
 
 WRAP(ssize_t, read, int fd, void *data, size_t length)
 {
+	if (fd == BOOT_ID_FD) {
+		memset(data, 'b', length);
+	}
 	return fd >= EVENTFD_FIRST ? (ssize_t)length : __real_read(fd, data, length);
 }
 

@@ -80,7 +80,7 @@ const struct outcome *run_branch(void (*fn)(void *ctx), void *ctx)
 
 	world.running = NULL; /* The calls of libc are the real ones then. */
 	files_keep();
-	run_on_failure("CRASH a program has called exit()");
+	run_resume();
 
 	const pid_t pid = fork();
 
@@ -96,13 +96,19 @@ const struct outcome *run_branch(void (*fn)(void *ctx), void *ctx)
 	return outcome;
 }
 
+void run_resume(void)
+{
+	run_on_failure("CRASH a program has called exit()");
+	outcome->is_void = false;
+}
+
 static void run(struct script *script, void (*draw)(void))
 {
 	if (outcome_owner != getpid()) {
 		outcome_owner = getpid();
 		outcome = world_alloc_shared(sizeof(*outcome));
 	}
-	run_on_failure("CRASH a program has called exit()");
+	run_resume();
 	outcome->delays = script->head.first_delays;
 	snprintf(world.dir, sizeof(world.dir), "%s/vxlifesim.XXXXXX",
 		 access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp");

@@ -23,6 +23,8 @@ const struct outcome *run_script(const struct script *script);
 const struct outcome *run_drawn(struct script *script, void (*draw)(void));
 /* Within a run: calls fn in a copy of the run, which then ends. This one goes on as it was. */
 const struct outcome *run_branch(void (*fn)(void *ctx), void *ctx);
+/* Forgets the outcome of a branch, before this run goes on by itself. */
+void run_resume(void);
 /* Ends the run as passed, or as void if what follows cannot happen in it. */
 __attribute__((noreturn)) void run_end(bool is_void);
 

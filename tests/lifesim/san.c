@@ -188,9 +188,19 @@ static bool is_zero(const uint8_t *bytes, size_t length)
 	return bytes[0] == 0 && memcmp(bytes, bytes + 1, length - 1) == 0;
 }
 
+/* A page that is not written stays shared with the run from which this one has branched. */
+static void copy_if_different(void *to, const void *from, size_t length)
+{
+	if (memcmp(to, from, length) != 0) {
+		memcpy(to, from, length);
+	}
+}
+
 /* Blocks that have only ever held zeroes are not touched, which saves most page faults. */
 static void disk_copy(struct san_disk *disk, const struct san_io *io)
 {
+	static const uint8_t zeroes[VX_BLOCK];
+
 	for (uint64_t done = 0, length = 0; done < io->length; done += length) {
 		const uint64_t offset = io->offset + done;
 		uint8_t *data = io->data != NULL ? (uint8_t *)io->data + done : NULL;
@@ -198,12 +208,12 @@ static void disk_copy(struct san_disk *disk, const struct san_io *io)
 
 		length = MIN(io->length - done, VX_BLOCK - offset % VX_BLOCK);
 		if (data == NULL) {
-			memset(disk->bytes + offset, 0, *is_used ? length : 0);
-		} else if (io->op == SAN_READ && *is_used) {
-			memcpy(data, disk->bytes + offset, length);
+			copy_if_different(disk->bytes + offset, zeroes, *is_used ? length : 0);
 		} else if (io->op == SAN_READ) {
-			memset(data, 0, length);
-		} else if (*is_used || !is_zero(data, length)) {
+			memcpy(data, *is_used ? disk->bytes + offset : zeroes, length);
+		} else if (*is_used) {
+			copy_if_different(disk->bytes + offset, data, length);
+		} else if (!is_zero(data, length)) {
 			*is_used = true;
 			memcpy(disk->bytes + offset, data, length);
 		}

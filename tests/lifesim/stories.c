@@ -9,6 +9,7 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -20,6 +21,7 @@
 #include "tests/lifesim/tables.h"
 
 #define KNOWN_FAILURES "tests/lifesim/known-failures.txt"
+#define HEAP_BYTES (UINT64_C(1) << 28)
 #define START_S 20 /* for a boot, a join and the start of the services */
 #define WORK_MS 30 /* A command has begun its transaction by then. */
 
@@ -159,14 +161,21 @@ static struct range range_split(struct range range)
 	return (struct range){ range.first, end, range.done };
 }
 
+/* The last part needs no branch, because nothing comes after it. */
 static void range_play(void *ctx)
 {
 	struct range range = *(const struct range *)ctx;
 
-	for (struct range part = range_split(range); part.end == range.end;
-	     part = range_split(range)) {
+	for (;;) {
+		struct range part = range_split(range);
 		const char *piece = names.name[range.first] + range.done;
 
+		if (part.end != range.end) {
+			range_record(part, run_branch(range_play, &part));
+			range.first = part.end;
+			run_resume();
+			continue;
+		}
 		if (piece[0] == '\0') {
 			wait_play('\0');
 			return;
@@ -178,13 +187,6 @@ static void range_play(void *ctx)
 		}
 		range.done += piece_length(piece);
 	}
-	while (range.first < range.end) {
-		struct range part = range_split(range);
-
-		range_record(part, run_branch(range_play, &part));
-		range.first = part.end;
-	}
-	run_end(true); /* Only the branches count as runs. */
 }
 
 static const struct shape *shape_find(const char *name)
@@ -314,6 +316,14 @@ static int story_print(const char *name)
 	return run_has_failed(outcome);
 }
 
+/* Huge pages make a branch cheaper. The heap lies around any block of it, and may have gaps. */
+static void heap_use_huge_pages(void)
+{
+	char *block = world_alloc(1);
+
+	(void)madvise(block - (uintptr_t)block % HEAP_BYTES, HEAP_BYTES, MADV_HUGEPAGE);
+}
+
 int stories_play(const struct stories_options *options)
 {
 	if (options->name != NULL) {
@@ -328,6 +338,7 @@ int stories_play(const struct stories_options *options)
 		fputs(KNOWN_FAILURES " cannot be read; run this at the top of the tree\n", stderr);
 		return 2;
 	}
+	heap_use_huge_pages();
 	if (!names_select(options)) {
 		fputs("--troubles, --match and --part select no story\n", stderr);
 		return 2;

@@ -103,8 +103,8 @@ unsigned int truth_copies(const struct model_volume *volume, unsigned int disks)
 	unsigned int count = 0;
 
 	for (size_t i = 0; i < config->n_plex; i++) {
-		count += plex_is_known_complete(volume, config->plex[i]) &&
-			 (copies_plex_disks(config, config->plex[i]) & ~disks) == 0;
+		count += (copies_plex_disks(config, config->plex[i]) & ~disks) == 0 &&
+			 plex_is_known_complete(volume, config->plex[i]);
 	}
 	return count;
 }
