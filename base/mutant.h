@@ -456,6 +456,11 @@
 	X(D57_ALL_NODES, "a late heartbeat starts the clock of its disk on all nodes") \
 	X(D20_WITHDRAW, "a write to a copy that has not been sent holds up no view") \
 	X(D60_TEST, "a disk that keeps its data under a hole gets none") \
+	X(V17_DETACHED, "a STOP does not wait for a late write to a log that is detached") \
+	X(V178_KNOWN, "a worker's job leaves out a log that is known to hang") \
+	X(R11_OWN_DISK, "a requested reconfiguration waits for a disk inside a host") \
+	X(V136_HELD, "a store that waits for the detach of a log does not count as hanging") \
+	X(R11_ALONE, "a node that waits for a disk aborts only for the sake of another member") \
 	X(V178_WAIT, "a reconfiguration leaves out a log that hangs") \
 	X(R38_RESERVATIONS, "all I/O stops if a fencing may leave the node running") \
 	X(R39_SURVEY, "a node stops its I/O when it finds that others have gone on without it") \

@@ -289,6 +289,10 @@ bool view_has_run(const struct view_core *core);    /* it was settled once since
 void view_remembers(const struct view_core *core, struct view_memory *out_memory);
 /* Does Corosync still see the vxclustd of that node, with that pid? */
 bool view_in_ring(const struct view_core *core, uint32_t nodeid, uint32_t pid);
+/* R11: no other node is left that has done I/O in this view or the one before. */
+bool view_is_last_to_run(const struct view_core *core);
+/* R11: nobody leaves or joins by this reconfiguration. */
+bool view_keeps_members(const struct view_core *core);
 bool view_is_quorate(const struct view_core *core);
 bool view_has_let_go(const struct view_core *core); /* it leaves, and its volumes are gone (R12) */
 bool view_is_switching(const struct view_core *core); /* SETMASTER came, and is not done (R19) */

@@ -30,6 +30,42 @@ static bool view_is_busy(const struct view_core *core)
 	       (core->coord != VC_IDLE && core->coord != VC_PRESTOP);
 }
 
+static bool view_is_yet_to_run(const struct view_core *core, uint32_t nodeid)
+{
+	for (size_t i = 0; core->step != STEP_NONE && i < core->view.joiner_count; i++) {
+		if (core->view.joiner[i] == nodeid) {
+			return true;
+		}
+	}
+	return false;
+}
+
+bool view_is_last_to_run(const struct view_core *core)
+{
+	for (size_t i = 0; core->have_view && i < core->view.member_count; i++) {
+		const struct view_member *member = &core->view.member[i];
+
+		if (member->nodeid != core->nodeid && !view_is_yet_to_run(core, member->nodeid) &&
+		    view_in_ring(core, member->nodeid, (uint32_t)member->incarnation)) {
+			return false;
+		}
+	}
+	return core->have_view && core->ran;
+}
+
+bool view_keeps_members(const struct view_core *core)
+{
+	const struct view *view = &core->view;
+	bool keeps = core->have_view && core->node_count == view->member_count &&
+		     (core->step == STEP_NONE || view->leaver_count + view->joiner_count == 0);
+
+	for (size_t i = 0; keeps && i < view->member_count; i++) {
+		keeps = view_in_ring(core, view->member[i].nodeid,
+				     (uint32_t)view->member[i].incarnation);
+	}
+	return keeps;
+}
+
 /* After each event: the timers run exactly while somebody waits. */
 void view_watch(struct view_core *core, struct view_effects *fx)
 {

@@ -65,6 +65,8 @@ struct node_work {
 	struct view view; /* what SURVEY and CLAIM speak of; else the core's */
 	bool has_view;
 	struct loop_timer stall, hang;
+	uint64_t own_disk_ms; /* when vxiod last said that it waits for a disk inside this host */
+	uint64_t progress_ms; /* when it began, or last made progress */
 	struct node *node;
 };
 

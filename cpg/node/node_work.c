@@ -9,6 +9,7 @@
 #include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 
 static const char *const client_names[NODE_CLIENTS] = { "vxiod", "vxconfigd" };
@@ -73,6 +74,31 @@ static bool work_is_of_join(const struct node_work *work)
 	return work->ask.step == VX__STEP__STEP_LOOK || work->ask.step == VX__STEP__STEP_ADMIT;
 }
 
+/* R11: an abort helps only other members, and none of them has another path to this host's disk. */
+static bool work_abort_helps(const struct node_work *work)
+{
+	const struct view_core *core = work->node->core;
+	const bool is_own_disk = work->own_disk_ms != 0 && !LIFE_MUTANT(R11_OWN_DISK) &&
+				 clock_ms() - work->own_disk_ms < UINT64_C(2) * VX_PROGRESS_MS;
+
+	return !(view_is_last_to_run(core) && !LIFE_MUTANT(R11_ALONE)) &&
+	       !(view_keeps_members(core) && is_own_disk);
+}
+
+static bool work_may_wait(const struct node_work *work)
+{
+	const struct node *node = work->node;
+
+	for (int client = 0; client < NODE_CLIENTS; client++) {
+		if (work->waits[client] && node->client[client] == NULL) {
+			return false;
+		}
+	}
+	return work->ask.event != VE_ABORTED && !work_is_of_join(work) && !work_abort_helps(work) &&
+	       (clock_ms() - work->progress_ms) / 1000 <
+		       conf_get_number(node->conf, CONF_outage_wait_s);
+}
+
 /* A local part that makes no progress ends this node, and only this one (R11). */
 static void work_on_stall(void *ctx)
 {
@@ -81,6 +107,12 @@ static void work_on_stall(void *ctx)
 	char reason[VX_REASON_MAX];
 	struct view_event abort_event = { .type = VE_ABORT, .reason = reason };
 
+	if (work_may_wait(work)) {
+		log_warning("the reconfiguration waits for a disk, for up to outage_wait_s: %s",
+			    work->progress);
+		loop_timer_set(node->loop, &work->stall, VX_STEP_STALL_MS, work_on_stall, work);
+		return;
+	}
 	for (int client = 0; client < NODE_CLIENTS; client++) {
 		if (!work->waits[client]) {
 			continue;
@@ -142,6 +174,7 @@ static bool work_has_no_limit(const struct node_work *work)
 
 static void work_alive(struct node_work *work)
 {
+	work->progress_ms = clock_ms();
 	if (!work_has_no_limit(work)) {
 		loop_timer_set(work->node->loop, &work->stall,
 			       VX_STEP_STALL_MS + work->node->stall_ms, work_on_stall, work);
@@ -307,6 +340,8 @@ void node_work_ack(struct node *node, enum node_client client, const Vx__StepAck
 			snprintf(work->progress, sizeof(work->progress), "%s", ack->reason);
 			if (!ack->waits) {
 				work_alive(work);
+			} else if (client == NODE_IOD) {
+				work->own_disk_ms = clock_ms();
 			}
 			if (client == NODE_CONFIGD) {
 				work_configd_alive(work);

@@ -128,6 +128,9 @@ static void progress_tell(struct cluster *cluster)
 
 	each_shared(cluster, progress_count, &progress);
 	if (progress.left == cluster->left) {
+		if (network_own_disk_hangs(cluster->iod->network)) {
+			cluster_ack_own_disk(cluster);
+		}
 		return;
 	}
 	cluster->left = progress.left;

@@ -135,7 +135,13 @@ static bool io_has_timed_out(struct instant_io *io)
 {
 	const struct volume *volume = instant_volume(io->instant, io->volume);
 
-	if (io->store == 0 || io->is_overdue || volume == NULL || volume->holds != 0) {
+	if (io->store == 0 || io->is_overdue || volume == NULL ||
+	    (volume->holds & ~(uint32_t)VIO_HOLD_TXN) != 0) {
+		return false;
+	}
+	/* It waits for a transaction, as for the detach of a log, and not for a disk. */
+	if (volume->vio->shown_in_flight == 0 &&
+	    (volume->holds != 0 || (!volume->conf->layered && !LIFE_MUTANT(V136_HELD)))) {
 		return false;
 	}
 
@@ -148,11 +154,13 @@ static bool io_has_timed_out(struct instant_io *io)
 	io->instant->last_error_ms = io->ticks > 0 ? clock_ms() : io->instant->last_error_ms;
 	/* V62: a write that waits for space, as for the log of its only plex, ends by itself too.
 	 */
-	io->ticks = volume->conf->written > 1 || disk_error_find(volume->conf, -ENOSPC) != NULL
+	io->ticks = volume->conf->plexes > 1 || disk_error_find(volume->conf, -ENOSPC) != NULL
 			    ? 1
 			    : io->ticks + 1;
 	return io->ticks > limit_ms / INSTANT_TICK_MS ||
-	       (!volume->conf->layered && store_is_behind(io));
+	       (!volume->conf->layered && store_is_behind(io) &&
+		(!volume_is_ahead(volume, (uint64_t)(io->ticks - 1) * INSTANT_TICK_MS) ||
+		 LIFE_MUTANT(V136_HELD)));
 }
 
 void instant_ios_tick(struct instant *instant)

@@ -74,6 +74,17 @@ void cluster_ack_running(struct cluster *cluster)
 	cluster_say_ack(cluster, &ack);
 }
 
+void cluster_ack_own_disk(struct cluster *cluster)
+{
+	Vx__StepAck ack = VX__STEP_ACK__INIT;
+
+	ack.step = cluster->step;
+	ack.serial = cluster->serial;
+	ack.progress = ack.waits = true;
+	ack.reason = (char *)"a disk inside this host does not answer";
+	cluster_say_ack(cluster, &ack);
+}
+
 void cluster_ack_left(struct cluster *cluster, bool unclean, bool differs)
 {
 	Vx__StepAck ack = VX__STEP_ACK__INIT;

@@ -41,6 +41,8 @@ struct cluster {
 void cluster_ack_left(struct cluster *cluster, bool unclean, bool differs);
 /* STOP is done, but for the volumes that go on (V206). */
 void cluster_ack_running(struct cluster *cluster);
+/* R11: the step makes no progress, because a disk inside this host hangs. */
+void cluster_ack_own_disk(struct cluster *cluster);
 void cluster_ack(struct cluster *cluster, Vx__Step step, uint64_t serial, bool progress, int error,
 		 const char *reason);
 void cluster_register(struct cluster *cluster);

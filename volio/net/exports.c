@@ -5,6 +5,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "base/timeouts.h"
 #include "volio/net/context.h"
 
 struct export
@@ -46,6 +47,33 @@ struct iodisk *exports_find(const struct network *network, const char *diskid,
 		}
 	}
 	return NULL;
+}
+
+static bool disk_is_inside_host(const struct network *network, const struct iodisk *disk)
+{
+	const struct export *export = LIST_FIRST(&network->exports);
+
+	while (export != NULL && (export->gather != NULL || export->disk != disk)) {
+		export = LIST_NEXT(export, link);
+	}
+	return export != NULL && !export->spec->is_shared;
+}
+
+bool network_own_disk_hangs(const struct network *network)
+{
+	bool hangs = false;
+
+	for (const struct iodisk *disk = LIST_FIRST(&network->env.disks->list); disk != NULL;
+	     disk = LIST_NEXT(disk, link)) {
+		if (disk->remote == NULL &&
+		    disk_clock_silence_ms(&disk->clock, clock_ms()) >= VX_DISK_PROBE_MS) {
+			if (!disk_is_inside_host(network, disk)) {
+				return false;
+			}
+			hangs = true;
+		}
+	}
+	return hangs;
 }
 
 static void export_free(struct export *export)

@@ -48,6 +48,9 @@ void network_set_peers(struct network *network, const Vx__Peers *peers);
 /* Returns a disk for the path of a disk that another node exports, or NULL for another path. */
 struct iodisk *network_open(struct network *network, const Vx__DiskPath *path);
 
+/* R11: returns true if a disk inside this host does not answer, and all shared disks do. */
+bool network_own_disk_hangs(const struct network *network);
+
 /* Returns the state of the data links, which the caller frees. */
 Vx__DataLinks *network_describe(const struct network *network);
 /* Connects anew on each link. The gather waits for the results. */

@@ -41,7 +41,7 @@ void departed_save(struct volume *volume)
 	if (!volconf_has_maps(volume->conf)) {
 		volume->has_departed_changes = false;
 	} else if (volume->holds == 0 && volume->recovery_writes == 0 &&
-		   volume->maps_overdue == 0) {
+		   LIST_EMPTY(&volume->late_writes)) {
 		volume->has_departed_changes = false;
 		volume->copying = true;
 		map_job_submit(volume, record_alloc(1, sizeof(struct map_job)), &ops);

@@ -18,6 +18,7 @@ struct map_write {
 	struct volconf *conf;
 	struct drl_disk log;
 	struct log_watch watch;
+	struct late_write late;
 	void (*done)(void *ctx); /* NULL: it was given up */
 	void *ctx;
 	uint64_t sequence, fine_hash, map[];
@@ -37,16 +38,16 @@ static void map_write_on_done(struct worker_job *job)
 	struct iod *iod = volume->group->iod;
 
 	log_watch_end(&write->watch);
-	iod_job_end(iod, volume->group->shared);
 	if (write->done != NULL) {
+		iod_job_end(iod, volume->group->shared);
 		if (write->conf == volume->conf) {
 			control_log_errors(volume, write->log.failed);
 		}
 		volume->recovery_writes--;
 		write->done(write->ctx);
 		volume_map_write_end(volume);
-	} else if (--volume->maps_overdue == 0) {
-		volume->hung_log_rid = 0;
+	} else {
+		late_write_end(volume, &write->late);
 	}
 	volconf_free(&iod->disks, write->conf);
 	free(write);
@@ -90,16 +91,13 @@ static void map_write_submit(struct map_write *write, void (*done)(void *ctx), v
 static void map_write_on_overdue(void *ctx)
 {
 	struct map_write *write = ctx, *again = map_write_new(write->volume, write->conf, write->map);
-	uint32_t hung = drl_disk_give_up(&write->log);
+	uint32_t hung = late_write_begin(write->volume, &write->late, &write->log, true);
 
-	if (hung != 0) {
-		write->volume->hung_log_rid = write->conf->log[__builtin_ctz(hung)].rid;
-	}
-	write->volume->maps_overdue++;
 	again->fine_hash = write->fine_hash;
 	again->log.hung = write->log.hung | hung;
 	map_write_submit(again, write->done, write->ctx);
 	write->done = NULL;
+	late_writes_follow(write->volume);
 }
 
 bool map_write_without(struct volume *volume, uint32_t first, uint32_t last, void (*done)(void *ctx), void *ctx)
@@ -113,9 +111,6 @@ bool map_write_without(struct volume *volume, uint32_t first, uint32_t last, voi
 	write = map_write_new(volume, conf, volume->map);
 	for (uint32_t region = first; region <= last; region++) {
 		bits_put(write->map, region, false);
-	}
-	for (uint32_t i = 0; i < conf->logs; i++) {
-		write->log.hung |= conf->log[i].rid == volume->hung_log_rid ? 1u << i : 0;
 	}
 	volume_map_write_begin(volume);
 	volume->recovery_writes++;

@@ -235,11 +235,21 @@ static void log_watch_on_timer(void *ctx)
 	}
 }
 
-void log_watch_begin(struct log_watch *watch, const struct volume *volume,
-		     const struct drl_disk *log, void (*timed_out)(void *ctx), void *ctx)
+void log_watch_begin(struct log_watch *watch, const struct volume *volume, struct drl_disk *log,
+		     void (*timed_out)(void *ctx), void *ctx)
 {
 	const struct iod *iod = volume->group->iod;
+	const uint64_t now_ms = clock_ms();
 
+	late_writes_avoid(volume, log);
+	for (uint32_t i = 0; i < log->conf->logs && !LIFE_MUTANT(V178_KNOWN); i++) {
+		const uint64_t silence_ms =
+			disk_clock_silence_ms(&log_disk(log->conf, i)->clock, now_ms);
+
+		if (plexes_ahead(log->conf, iod->limits, silence_ms, now_ms) != 0) {
+			log->hung |= 1U << i;
+		}
+	}
 	*watch = (struct log_watch){
 		.volume = volume, .log = log, .timed_out = timed_out, .ctx = ctx
 	};

@@ -47,8 +47,9 @@ struct log_watch {
 	void *ctx;
 };
 
-void log_watch_begin(struct log_watch *watch, const struct volume *volume,
-		     const struct drl_disk *log, void (*timed_out)(void *ctx), void *ctx);
+/* Adds the logs that are known to hang to log->hung. */
+void log_watch_begin(struct log_watch *watch, const struct volume *volume, struct drl_disk *log,
+		     void (*timed_out)(void *ctx), void *ctx);
 void log_watch_end(struct log_watch *watch);
 
 #endif

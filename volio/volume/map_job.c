@@ -41,33 +41,24 @@ static void map_job_on_done(struct worker_job *work)
 
 		map_job_report(job, job->log.failed & ~waiting,
 			       work->error != 0 ? work->error : job->result);
-	} else if (--volume->maps_overdue == 0) {
-		volume->hung_log_rid = 0;
-	}
-	if (!job->has_timed_out || job->ops->is_shared) {
 		iod_job_end(iod, volume->group->shared);
+	} else {
+		late_write_end(volume, &job->late);
 	}
 	volconf_free(&iod->disks, job->conf);
 	job->ops->free(job);
 	volume_busy_end(volume);
 }
 
-/* No other node writes this node's area, so a STOP need not wait for a late write there. */
 static void map_job_on_timeout(void *ctx)
 {
 	struct map_job *job = ctx;
 	struct volume *volume = job->volume;
-	uint32_t hung = drl_disk_give_up(&job->log);
+	uint32_t hung = late_write_begin(volume, &job->late, &job->log, job->ops->is_shared);
 
 	job->has_timed_out = true;
-	volume->maps_overdue++;
-	if (hung != 0) {
-		volume->hung_log_rid = job->conf->log[__builtin_ctz(hung)].rid;
-	}
 	map_job_report(job, hung, -ETIMEDOUT);
-	if (!job->ops->is_shared) {
-		iod_job_end(volume->group->iod, volume->group->shared);
-	}
+	late_writes_follow(volume);
 }
 
 void map_job_submit(struct volume *volume, struct map_job *job, const struct map_job_ops *ops)
@@ -79,9 +70,6 @@ void map_job_submit(struct volume *volume, struct map_job *job, const struct map
 				 .volume = volume,
 				 .conf = volconf_get(volume->conf),
 				 .log.conf = volume->conf };
-	for (uint32_t i = 0; i < job->conf->logs; i++) {
-		job->log.hung |= job->conf->log[i].rid == volume->hung_log_rid ? 1u << i : 0;
-	}
 	volume->recovery_writes += ops->is_shared;
 	iod_job_begin(iod, volume->group->shared);
 	volume_busy_begin(volume);

@@ -9,6 +9,7 @@
 #include "base/worker.h"
 #include "volio/drl/drl_disk.h"
 #include "volio/volume/disk_probe.h"
+#include "volio/volume/late_write.h"
 
 struct volume;
 struct map_job;
@@ -28,6 +29,7 @@ struct map_job {
 	struct volconf *conf;
 	struct drl_disk log;
 	struct log_watch watch;
+	struct late_write late;
 	int result;
 	bool has_timed_out;
 };

@@ -42,7 +42,8 @@ static void save_put(struct save *save)
 /* A write that has timed out may still land, and must not overwrite a later one. */
 bool saver_may_write(const struct volume *volume)
 {
-	return volconf_has_maps(volume->conf) && volume->maps_ready && volume->maps_overdue == 0 &&
+	return volconf_has_maps(volume->conf) && volume->maps_ready &&
+	       LIST_EMPTY(&volume->late_writes) &&
 	       (iod_gate_is_open(volume->group) || volume->leaves_clean);
 }
 

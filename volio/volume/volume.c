@@ -531,7 +531,7 @@ void volume_release(struct volume *volume, enum vio_hold hold)
 
 bool volume_is_overdue(const struct volume *volume)
 {
-	return volume->vio->shown_overdue > 0 || volume->maps_overdue > 0;
+	return volume->vio->shown_overdue > 0 || !LIST_EMPTY(&volume->late_writes);
 }
 
 void volume_fail_writes(struct volume *volume, bool is_blind)
@@ -633,6 +633,7 @@ static void volume_applied(struct lane_call *call)
 	conf->before = volume_is_overdue(volume) ? volconf_get(old) : NULL;
 	volconf_free(&volume->group->iod->disks, old);
 	free(change);
+	late_writes_follow(volume);
 	gather_end(gather, 0, NULL);
 }
 

@@ -19,6 +19,7 @@
 #include "volio/volume/front.h"
 #include "base/gather.h"
 #include "volio/volume/iod.h"
+#include "volio/volume/late_write.h"
 #include "volio/volume/opening.h"
 #include "volio/drl/fine_map.h"
 #include "volio/drl/stale.h"
@@ -140,8 +141,7 @@ struct volume {
 	struct gather *busy_waiter;
 	uint32_t map_writes; /* jobs that write its maps */
 	uint32_t recovery_writes; /* those of them that may write its recovery map */
-	uint32_t maps_overdue; /* others, which were given up (V54), */
-	uint64_t hung_log_rid; /* ... the last one at this log plex */
+	LIST_HEAD(, late_write) late_writes; /* others, which were given up (V54) */
 	SLIST_HEAD(volume_waiters, volume_waiter) map_waiters;
 };
 
