@@ -389,6 +389,9 @@
 	X(R36_NAME, "the export of a dead disk ends when a new one gets its name") \
 	X(R32_SITE, "a host does not wait for the resync of a site that cannot return") \
 	X(T14_RESTART, "the restarted vxconfigd of a member need not see all disks") \
+	X(T14_NEEDED, "a host with the last up-to-date plex of a volume joins although it misses a disk") \
+	X(R56_ALONE, "a vxconfigd that hangs is killed on the only member too") \
+	X(V200_LEFT, "a write that needs a snapshot's copy waits on when the host that was cut off leaves") \
 	X(T14_NEWEST, "the member that remembers the newest configuration of a disabled group becomes master") \
 	X(V77_FULL, "no plex is reattached on a disk that has no room for its heartbeat") \
 	X(V55_VIEW, "a failed request waits for the confirmation of an outage also after a long reconfiguration") \

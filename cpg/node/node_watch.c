@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* R56: kills a vxiod or vxconfigd that hangs, because the other members wait for it. */
+/* R56: kills a vxiod or vxconfigd that hangs, because I/O waits for it. */
 #include "cpg/node/node_inner.h"
 
 #include <signal.h>
@@ -20,8 +20,9 @@ static const struct {
 static void watch_check(struct node *node, enum node_client client)
 {
 	struct node_watch *watch = &node->watch;
+	const bool is_needed_alone = client == NODE_CONFIGD && !LIFE_MUTANT(R56_ALONE);
 	const bool is_needed = view_state(node->core) == VS_MEMBER &&
-			       view_current(node->core)->member_count > 1 &&
+			       (view_current(node->core)->member_count > 1 || is_needed_alone) &&
 			       node->client[client] != NULL;
 	const pid_t pid = is_needed ? ipc_peer_pid(node->client[client]) : 0;
 

@@ -8,6 +8,7 @@
 #include "base/format/cow_size.h"
 #include "base/mutant.h"
 #include "volio/engine/engine.h"
+#include "volio/engine/stranded.h"
 #include "volio/engine/transfer.h"
 
 const struct io_request *deferral_whole(const struct io_request *request)
@@ -90,7 +91,10 @@ static void deferral_run_end(struct lane_call *call)
 	struct io_request *request = deferral_request(call);
 
 	/* V200: the transfers for it do not wait for a data link, so the request does. */
-	if (call->result == -EIO && request->vio->lane->is_cut_off && !LIFE_MUTANT(V200_SNAPSHOT)) {
+	const bool is_cut_off = request->vio->lane->is_cut_off ||
+				(stranded_is_cut_off(request) && !LIFE_MUTANT(V200_LEFT));
+
+	if (call->result == -EIO && is_cut_off && !LIFE_MUTANT(V200_SNAPSHOT)) {
 		io_done(request, call->result);
 	} else {
 		io_count_end(request, call->result);

@@ -18,7 +18,7 @@ static bool stranded_has_outage(const struct vio *vio)
 }
 
 /* V200. A transfer for a snapshot does not wait for the link, because another node can make it. */
-static bool stranded_is_cut_off(const struct io_request *request)
+bool stranded_is_cut_off(const struct io_request *request)
 {
 	struct vio *vio = request->vio;
 

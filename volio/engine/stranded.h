@@ -10,6 +10,8 @@
 
 #include "volio/engine/vio.h"
 
+/* V200: returns true if the request may wait for a data link, which is down or has just been. */
+bool stranded_is_cut_off(const struct io_request *request);
 /* It has failed. true: it is kept, and its front end is not to be told. */
 bool stranded_keep(struct io_request *request);
 /* It is new. true: it is kept, because the disks are known to be away. */

@@ -118,6 +118,29 @@ bool handover_takes_volume(const Vx__Config *config, const Vx__Vol *vol, const c
 	       !volume_is_accessible(config, vol, disk_stays, &sight);
 }
 
+static bool disk_is_seen_or_returns(void *ctx, const char *diskid)
+{
+	const struct sight *sight = ctx;
+
+	return strcmp(config_dm_disk(sight->config, diskid)->host, sight->leaver) == 0 ||
+	       sight->is_seen(sight->ctx, diskid);
+}
+
+bool handover_needs_host(const Vx__Config *config, const char *host,
+			 bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
+{
+	struct sight sight = { config, host, is_seen, ctx };
+
+	for_each_volume (vol, config) {
+		if (host[0] != '\0' && vol->upper_rid == 0 &&
+		    volume_is_accessible(config, vol, disk_is_seen_or_returns, &sight) &&
+		    !volume_is_accessible(config, vol, disk_stays, &sight)) {
+			return !LIFE_MUTANT(T14_NEEDED);
+		}
+	}
+	return false;
+}
+
 bool handover_begin(Vx__Config *config, const char *host,
 		    bool (*is_seen)(void *ctx, const char *diskid), void *ctx)
 {

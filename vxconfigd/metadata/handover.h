@@ -23,6 +23,10 @@ void handover_volume_waits(Vx__Vol *vol);
 /* T30: returns true for a started volume whose last up-to-date plex leaves with the host. */
 bool handover_takes_volume(const Vx__Config *config, const Vx__Vol *vol, const char *host,
 			   bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
+/* T14: returns true if any volume is accessible with the disks of the host, and not without them.
+ */
+bool handover_needs_host(const Vx__Config *config, const char *host,
+			 bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
 
 /*
  * T30: detaches what the group can do without on the disks of the host, and records the close

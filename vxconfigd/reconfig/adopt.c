@@ -15,6 +15,7 @@
 #include "base/proto.h"
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/link/iod_link.h"
+#include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/request/outcome.h"
@@ -302,13 +303,35 @@ static void adopt_on_probe(void *ctx, int error, const char *diskid, const char 
 	adopt_end(adopt, error != 0 ? -VX_E_NODISK : 0, text);
 }
 
+/* What the master told of the disks of a configuration. */
+struct adopt_sight {
+	const Vx__Config *config;
+	const Vx__GroupView *view;
+};
+
+static bool adopt_master_sees(void *ctx, const char *diskid)
+{
+	const struct adopt_sight *sight = ctx;
+
+	for (size_t i = 0; i < sight->config->n_dm; i++) {
+		if (strcmp(sight->config->dm[i]->diskid, diskid) == 0) {
+			return exchange_names_disk(sight->view, i);
+		}
+	}
+	return false;
+}
+
 /* The master names what it sees: a disk that is gone for all keeps nobody out (T14). */
 static void adopt_check_disks(struct configd *configd, const Vx__Config *config,
 			      const Vx__GroupView *view)
 {
 	const char *diskid[VX_DISKS_MAX];
 	size_t count = exchange_disks(config, view, diskid);
+	struct adopt_sight sight = { config, view };
 
+	if (handover_needs_host(config, configd->cluster.node, adopt_master_sees, &sight)) {
+		return;
+	}
 	disk_probe(configd->disks, diskid, count, adopt_on_probe, adopt_new(configd, view));
 }
 
@@ -376,24 +399,6 @@ static void adopt_read(struct adopt *adopt, struct group *group)
 		return;
 	}
 	copies_read(copies, UINT64_MAX, adopt_on_read, adopt);
-}
-
-/* What the master told of the disks of a configuration. */
-struct adopt_sight {
-	const Vx__Config *config;
-	const Vx__GroupView *view;
-};
-
-static bool adopt_master_sees(void *ctx, const char *diskid)
-{
-	const struct adopt_sight *sight = ctx;
-
-	for (size_t i = 0; i < sight->config->n_dm; i++) {
-		if (strcmp(sight->config->dm[i]->diskid, diskid) == 0) {
-			return exchange_names_disk(sight->view, i);
-		}
-	}
-	return false;
 }
 
 /* As the master did: who sees no copy any more can go on, too. */

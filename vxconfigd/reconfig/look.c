@@ -13,6 +13,7 @@
 #include "vxconfigd/reconfig/cfg_steps.h"
 #include "vxconfigd/disk/disk.h"
 #include "vxconfigd/group/group.h"
+#include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/record/record.h"
 
 /* ---- what is seen ---- */
@@ -109,11 +110,12 @@ int look_judge(const Vx__Look *look, const Vx__Config *config,
 	       bool (*sees)(void *ctx, const char *diskid), void *ctx, char *out_reason)
 {
 	const char *dgid = config->dg->dgid;
+	const bool is_needed = handover_needs_host(config, look->node, sees, ctx);
 
 	for (size_t i = 0; i < look->n_missing; i++) {
 		const Vx__LookMissing *missing = look->missing[i];
 
-		if (strcmp(missing->dgid, dgid) != 0) {
+		if (strcmp(missing->dgid, dgid) != 0 || (is_needed && missing->cluster[0] == '\0')) {
 			continue;
 		}
 		if (missing->diskid[0] == '\0' && !look_has_group(look, dgid)) {

@@ -473,6 +473,7 @@ void survey_run(struct configd *configd, const Vx__StepRun *run)
 	steps_begin(configd, &configd->steps->work, run, "reading configuration copies");
 	if (run->step == VX__STEP__STEP_LOOK) {
 		survey->look = PROTO_NEW(vx__look, Vx__Look);
+		proto_string_set(&survey->look->node, configd->cluster.node);
 		survey_forget_looked(configd);
 		if (!configd->enabled) {
 			survey->error = -VX_E_NODAEMON;
