@@ -342,10 +342,11 @@ void admin_play_erase_runtime_state(const struct step *step)
 	}
 }
 
-void admin_erase_state(const struct host *host)
+void admin_erase_state(struct host *host)
 {
 	DIR *directory = opendir(host->state_dir);
 
+	host->erased_us = world.now_us;
 	if (directory == NULL) {
 		return;
 	}

@@ -23,6 +23,6 @@ bool admin_find_group(void);
 bool admin_await_group(uint64_t limit_us);
 
 /* Removes the local state of a host that is off, as a new installation does. */
-void admin_erase_state(const struct host *host);
+void admin_erase_state(struct host *host);
 
 #endif

@@ -12,6 +12,7 @@
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
+#include "tests/lifesim/run.h"
 
 #define TOKEN_US (1 * SECONDS)
 
@@ -247,12 +248,26 @@ void corosync_play_repair_qdevice(const struct step *step)
 	qdevice_switch(false);
 }
 
+static bool any_host_is_up(void)
+{
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (world.host[i].up) {
+			return true;
+		}
+	}
+	return false;
+}
+
 void corosync_play_remove(const struct step *step)
 {
 	struct host *host = step_host(step);
 
 	if (host->up) {
 		world_fail("SETUP only a host that is off can be removed");
+	}
+	if (!any_host_is_up()) {
+		world_trace("the story ends, because no host is up on which to type the removal");
+		run_end(true);
 	}
 	host->is_removed = true;
 	for (unsigned int i = 0; i < world.host_count; i++) {

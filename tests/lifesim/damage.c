@@ -153,8 +153,11 @@ bool damage_takes_plexes(const Vx__Config *config, const Vx__Vol *vol, unsigned 
 	bool is_taken = !vol->layered && !volume_is_cached(vol);
 
 	for (size_t i = 0; is_taken && i < config->n_plex; i++) {
-		is_taken = !plex_has_all_writes(vol, config->plex[i]) ||
-			   (copies_plex_disks(config, config->plex[i]) & disks) != 0;
+		const unsigned int own = copies_plex_disks(config, config->plex[i]);
+
+		/* A plex has no disk any more if that was swapped. */
+		is_taken = !plex_has_all_writes(vol, config->plex[i]) || own == 0 ||
+			   (own & disks) != 0;
 	}
 	for (uint32_t i = 0; (part = config_subvolume(config, vol, i)) != NULL; i++) {
 		is_taken |= damage_takes_plexes(config, part, disks);

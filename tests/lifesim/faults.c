@@ -460,6 +460,15 @@ static void fault_rollback(const struct step *step, struct san_disk *disk)
 	faults_roll_back(disk);
 }
 
+/* A vxiod that runs gets the error of its next flush. Without one, the writes are as after a crash.
+ */
+static bool host_can_notice(const struct host *host)
+{
+	const struct process *vxiod = process_find(host, "vxiod");
+
+	return vxiod != NULL && vxiod->hangs_since_us == 0;
+}
+
 void faults_lose_cache(struct san_disk *disk)
 {
 	const unsigned int mask = 1u << (disk - san.disk);
@@ -473,6 +482,12 @@ void faults_lose_cache(struct san_disk *disk)
 		if (volume->present && (damage_takes_plexes(volume->records, volume->vol, mask) ||
 					damage_takes_store(volume->records, volume->vol, mask))) {
 			model_lose_unflushed(volume, NULL);
+		}
+		for (unsigned int k = 0; volume->present && k < world.host_count; k++) {
+			if (!host_can_notice(&world.host[k]) &&
+			    (damage_used_disks(volume->records, volume->vol) & mask) != 0) {
+				model_lose_unflushed(volume, &world.host[k]);
+			}
 		}
 	}
 }

@@ -15,8 +15,10 @@
 #include "tests/lifesim/network.h"
 #include "tests/lifesim/resources.h"
 #include "tests/lifesim/san.h"
+#include "tests/lifesim/services.h"
 
 #define JOIN_TIMEOUT_MS 60000
+#define AGENT_JOIN_TIMEOUT_MS 180000 /* the default of the agent vxclust */
 #define MONITOR_US (3 * SECONDS)
 #define REBOOT_US (3 * SECONDS) /* The ring has lost the host by then. */
 
@@ -99,10 +101,10 @@ static void host_join(struct host *host)
 	Vx__AdmStart start = VX__ADM_START__INIT;
 	Vx__Ipc question = VX__IPC__INIT;
 
-	start.join_timeout_ms = JOIN_TIMEOUT_MS;
+	start.join_timeout_ms = services_run() ? AGENT_JOIN_TIMEOUT_MS : JOIN_TIMEOUT_MS;
 	question.body_case = VX__IPC__BODY_ADM_START;
 	question.adm_start = &start;
-	proto_free(shell_ask(host, IPC_CLUSTD, &question, JOIN_TIMEOUT_MS));
+	proto_free(shell_ask(host, IPC_CLUSTD, &question, start.join_timeout_ms));
 }
 
 static int host_supervise(void *ctx)

@@ -91,7 +91,8 @@ static bool plex_is_known_complete(const struct model_volume *volume, const Vx__
 		return false;
 	}
 	return (plex_has_all_writes(volume->vol, plex) ||
-		(plex_awaits_repair(plex) && !plex_is_unfinished(plex) &&
+		(plex_awaits_repair(plex) &&
+		 plex_content(volume->vol, plex) != PLEX_HOLDS_MIXTURE &&
 		 (copies_plex_disks(volume->records, plex) & faults_disks_since(UINT32_MAX, 0)) ==
 			 0)) &&
 	       copies_plex_is_complete(volume, plex);

@@ -11,6 +11,7 @@
 #include "base/model/volume.h"
 #include "base/model/plex.h"
 #include "base/model/records.h"
+#include "base/timeouts.h"
 #include "tests/lifesim/admin.h"
 #include "tests/lifesim/advice.h"
 #include "tests/lifesim/application.h"
@@ -41,10 +42,12 @@
 
 /* ---- RETURNS and COST ---- */
 
-static bool hosts_are_all_there(void)
+/* D71: a host that was reinstalled is no witness until it has used the group again. */
+static bool hosts_are_all_witnesses(void)
 {
-	for (unsigned int i = 0; i < world.host_count; i++) {
-		if (!truth_host_can_run(&world.host[i])) {
+	for (const struct host *host = world.host; host < world.host + world.host_count; host++) {
+		if (!truth_host_can_run(host) ||
+		    services_served_us(SERVICE_WEB, host) < host->erased_us) {
 			return false;
 		}
 	}
@@ -80,7 +83,8 @@ static bool host_must_serve(const struct host *host, const struct model_volume *
 	const int share = truth_share_of_copies(disks);
 
 	return !exempts(FEW_COPIES, share < 0) &&
-	       !exempts(HALF_AT_START, share == 0 && !group_is_in_use() && !hosts_are_all_there());
+	       !exempts(HALF_AT_START,
+			share == 0 && !group_is_in_use() && !hosts_are_all_witnesses());
 }
 
 /* With a path or a link cut, one side is enough. */
@@ -164,9 +168,16 @@ void verdicts_on_error(const struct model_volume *volume, enum io_kind kind, uin
 					 truth_copies(volume, truth_disks_in_reach()) > 0 &&
 					 hosts_miss_paths();
 
+	static uint64_t fails_until_us[HOSTS_MAX];
+
+	/* A host notices a path that has returned only when it tries again (V37). */
+	if (is_better_elsewhere) {
+		fails_until_us[host->index] = world.now_us + VX_LOCAL_MS * MS;
+	}
 	if (kind != IO_FLUSH && world.now_us < began_us + OUTAGE_WAIT_US &&
 	    truth_copies(volume, truth_disks_alive()) > 0 &&
-	    !exempts(FAILS_OVER, is_better_elsewhere || host->apart_us > began_us)) {
+	    !exempts(FAILS_OVER,
+		     world.now_us < fails_until_us[host->index] || host->apart_us > began_us)) {
 		world_fail("COST a %s of %s fails on %s after %d s, although it could wait",
 			   kind == IO_READ ? "read" : "write", volume->vol->name,
 			   world.running->host->node, (int)((world.now_us - began_us) / SECONDS));

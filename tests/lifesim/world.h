@@ -34,6 +34,7 @@ struct host {
 	bool is_removed; /* Corosync's node list no longer has it. */
 	unsigned int boots;
 	uint64_t booted_us;
+	uint64_t erased_us;	    /* It has lost its local state then; 0: never. */
 	uint64_t apart_us;	    /* It was in a ring of its own until then. */
 	unsigned int power_cuts;    /* the faults that keep it off */
 	uint64_t encrypts_since_us; /* Its Corosync does; 0: it does not. */
