@@ -2,6 +2,7 @@
 /* Keeps the files of a run while a branch changes them. */
 #include "tests/lifesim/files.h"
 
+#include <fcntl.h>
 #include <ftw.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,7 +20,15 @@ struct kept_file {
 
 static struct kept_file **files;
 static size_t file_count;
-static uint64_t kept_us;
+
+/* The clock of a file system can be too coarse to show that a branch has written a file. */
+static bool file_age(struct kept_file *file)
+{
+	static const struct timespec long_ago[2] = { { .tv_sec = 1 }, { .tv_sec = 1 } };
+
+	return utimensat(AT_FDCWD, file->path, long_ago, AT_SYMLINK_NOFOLLOW) == 0 &&
+	       lstat(file->path, &file->status) == 0;
+}
 
 static int file_keep(const char *path, const struct stat *status, int type, struct FTW *walk)
 {
@@ -28,6 +37,9 @@ static int file_keep(const char *path, const struct stat *status, int type, stru
 	(void)walk;
 	*file = (struct kept_file){ .path = proto_string(path), .status = *status };
 	PROTO_ADD(files, file_count, file);
+	if (type == FTW_F && status->st_mtim.tv_sec != 1 && !file_age(file)) {
+		abort();
+	}
 	/* The file of a disk has no content. */
 	if (type != FTW_F || status->st_blocks == 0 || status->st_size == 0) {
 		return 0;
@@ -44,13 +56,10 @@ static int file_keep(const char *path, const struct stat *status, int type, stru
 
 void files_keep(void)
 {
-	if (kept_us != world.now_us) {
-		kept_us = world.now_us;
-		file_count = 0;
-		files = NULL;
-		if (nftw(world.dir, file_keep, 16, FTW_PHYS) != 0) {
-			abort();
-		}
+	file_count = 0;
+	files = NULL;
+	if (nftw(world.dir, file_keep, 16, FTW_PHYS) != 0) {
+		abort();
 	}
 }
 
@@ -63,6 +72,7 @@ static int file_compare(const char *path, const struct stat *status, int type, s
 		if (strcmp(files[i]->path, path) == 0 &&
 		    (type != FTW_F ||
 		     (old->st_ino == status->st_ino && old->st_size == status->st_size &&
+		      old->st_blocks == status->st_blocks &&
 		      memcmp(&old->st_mtim, &status->st_mtim, sizeof(old->st_mtim)) == 0))) {
 			files[i]->is_unchanged = true;
 			return 0;
@@ -83,7 +93,12 @@ static bool file_put_back(struct kept_file *file)
 	if (out == NULL || fwrite(file->bytes ?: "", 1, size, out) != size) {
 		abort();
 	}
-	return fclose(out) == 0 && lstat(file->path, &file->status) == 0;
+	/* A daemon does less for a file whose space it has reserved before. */
+	if (file->status.st_blocks > 0 && fallocate(fileno(out), FALLOC_FL_KEEP_SIZE, 0,
+						    file->status.st_blocks * S_BLKSIZE) != 0) {
+		abort();
+	}
+	return fclose(out) == 0 && file_age(file);
 }
 
 void files_put_back(void)

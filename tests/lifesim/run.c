@@ -77,9 +77,14 @@ const struct outcome *run_branch(void (*fn)(void *ctx), void *ctx)
 {
 	struct process *const running = world.running;
 	const size_t script_length = strlen(outcome->script);
+	static size_t kept_length;
 
 	world.running = NULL; /* The calls of libc are the real ones then. */
-	files_keep();
+	if (kept_length !=
+	    script_length) { /* Nothing is played between two branches of one point. */
+		kept_length = script_length;
+		files_keep();
+	}
 	run_resume();
 
 	const pid_t pid = fork();
