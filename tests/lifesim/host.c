@@ -107,12 +107,24 @@ static void host_join(struct host *host)
 	proto_free(shell_ask(host, IPC_CLUSTD, &question, start.join_timeout_ms));
 }
 
+/* Pacemaker stops a failed resource before it starts it, and the agent's stop also ends a daemon that hangs. */
+static void host_end_hung_vxconfigd(const struct host *host)
+{
+	struct process *vxconfigd = process_find(host, "vxconfigd");
+
+	if (process_find(host, "vxclustd") == NULL && vxconfigd != NULL &&
+	    vxconfigd->hangs_since_us != 0) {
+		process_kill(vxconfigd);
+	}
+}
+
 static int host_supervise(void *ctx)
 {
 	static const char *const daemons[] = { "vxiod", "vxconfigd", "vxclustd" };
 	struct host *host = ctx;
 
 	for (;;) {
+		host_end_hung_vxconfigd(host);
 		for (size_t i = 0; i < VX_COUNT_OF(daemons); i++) {
 			if (process_find(host, daemons[i]) == NULL) {
 				daemon_spawn(host, daemons[i]);
