@@ -467,6 +467,7 @@ static bool hardware_renew(void)
 			admin_erase_state(host);
 			is_new = true;
 		}
+		is_new |= host->up && fencer_is_pending(host); /* It is about to boot. */
 	}
 	while (fencer_is_broken()) {
 		fencer_set_broken(false);
