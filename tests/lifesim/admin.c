@@ -24,7 +24,6 @@ struct admin admin;
 
 static Vx__Ipc *last_answer;
 static struct host *last_owner; /* the last host on which the group was private */
-static bool side_is_chosen;
 
 /* ---- finding the group ---- */
 
@@ -172,7 +171,6 @@ static bool group_import_forced_side(struct host *host, const char *kind)
 	    strstr(job->output, "the side with") == NULL) {
 		return false;
 	}
-	side_is_chosen = true;
 
 	char line[128];
 
@@ -225,8 +223,7 @@ static void split_check_refusal(struct host *host)
 	if (shell_wait(job, RETURN_LIMIT_US) == 0 &&
 	    strstr(job->output, "forced imports:  0") != NULL &&
 	    strstr(job->output, "forced imports:  1") != NULL &&
-	    strstr(job->output, "(imported)") == NULL && /* A host resumes the side that it runs. */
-	    !exempts(SIDE_CHOSEN, side_is_chosen)) {
+	    strstr(job->output, "(imported)") == NULL) { /* A host resumes the side that it runs. */
 		const int status = shell_run(host, "vxdg -o degraded import data");
 
 		if (evaluates(SPLIT, faults.changed_us == changed_us) && status == 0) {

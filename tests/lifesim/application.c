@@ -118,17 +118,21 @@ static void range_succeed(const struct access *range, uint32_t stamp, const uint
 	}
 }
 
-/* The nodes find an outage together, and a detach needs the configuration copies. */
+/*
+ * A request needs its own host, its disks and their hosts, and the master, which finds the outage
+ * of a shared group. A detach needs the configuration copies.
+ */
 static bool outage_is_mixed(const struct model_volume *volume, uint64_t began_us)
 {
-	const uint32_t of_nodes = 1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon |
-				  1u << FAULT_rename | 1u << FAULT_link;
+	const struct host *host = world.running->host;
 	/* A request can wait for so long that a fault at its beginning is no longer recent. */
 	const uint64_t since_us = MIN(world.now_us - MIN(world.now_us, 2 * CALM_US),
 				      began_us - MIN(began_us, CALM_US));
 	const unsigned int disks = faults_disks_since(~FAULTS_HARMLESS, since_us);
+	const unsigned int masters =
+		volume->records->dg->shared ? host_masters_since(host, since_us) : 0;
 
-	return faults_since(of_nodes, since_us) ||
+	return (faults_hosts_since(since_us) & (1u << host->index | masters)) != 0 ||
 	       (disks & damage_family_disks(volume->records, volume->vol)) != 0 ||
 	       damage_takes_config(volume->records, disks);
 }
@@ -438,8 +442,7 @@ void applications_stop(void)
 {
 	stopped = true;
 	for (unsigned int i = 0; i < world.host_count; i++) {
-		while (process_find(&world.host[i], "application") != NULL &&
-		       !exempts(HALF_DESTROYED, front_waits_on_former_group())) {
+		while (process_find(&world.host[i], "application") != NULL) {
 			thread_sleep(SECONDS);
 		}
 	}

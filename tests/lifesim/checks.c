@@ -73,9 +73,7 @@ static void check_agreement(struct host *host, struct model_volume *volume)
 	}
 	/* The records cannot know that a link happens to need nothing of a failed volume. */
 	if (evaluates(AGREE, error != 0 || vol->link == NULL) &&
-	    (line[length] == '1') != (error == 0) &&
-	    !exempts(UNSEEN_DAMAGE, (faults.has_lost_sector || faults_had(FAULT_writes)) &&
-					    !damage_spares_link(config, vol))) {
+	    (line[length] == '1') != (error == 0)) {
 		world_fail("AGREE a read of %s ends with %d, and the status has readable=%c",
 			   vol->name, error, line[length]);
 	}

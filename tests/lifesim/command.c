@@ -197,8 +197,9 @@ static void check_volume(const struct command *command, const struct before *bef
 	if ((command->purpose & ENDS_GROUP) != 0 && strstr(command->text, "dry-run") == NULL) {
 		return;
 	}
-	if (volume != command->volume && volume->vol->restored != before->restored[index] &&
-	    (purpose_under_way(volume) & RESTORES) != 0) {
+	if (exempts(LATE_RESTORE, volume != command->volume &&
+					  volume->vol->restored != before->restored[index] &&
+					  (purpose_under_way(volume) & RESTORES) != 0)) {
 		return;
 	}
 	if ((purpose & DROPS_ONE) != 0 && mirrors > 0) {
@@ -254,8 +255,6 @@ static void check_apart(const struct command *command, const struct before *befo
 		    0 &&
 	    !exempts(APART_RELAYOUT,
 		     before->has_relayout[index] || before->has_relayout[index_of(origin)]) &&
-	    !exempts(APART_DETOUR,
-		     !before->stays_calm && strstr(command->text, "relayout") != NULL) &&
 	    !exempts(APART_REPLACED, strstr(command->text, "-k adddisk") != NULL) &&
 	    !exempts(REPLY_LOST, !result->is_certain || under_way_count > 0 ||
 					 (!before->stays_calm && !result->succeeded))) {
@@ -382,7 +381,7 @@ static void under_way_update(const struct command *command, const struct result 
 static struct result command_run(struct host *host, const struct command *command)
 {
 	const uint64_t changed_us = faults.changed_us;
-	const bool was_calm = faults_are_calm() && !io_is_shipped();
+	const bool was_calm = faults_are_calm() && !exempts(SHIPPED_IO, io_is_shipped());
 	struct before before = { 0 };
 
 	before_take(&before);
@@ -394,8 +393,9 @@ static struct result command_run(struct host *host, const struct command *comman
 	before.stays_calm = was_calm && faults.changed_us == changed_us && result.is_certain;
 	check_action(command, &before, &result);
 	if (command->volume != NULL && before.copies[index_of(command->volume)].mirrors > 0 &&
-	    !(snapshot_is_being_removed(command) &&
-	      (strstr(result.output, "not found") != NULL || !result.is_certain))) {
+	    !exempts(LATE_REMOVAL,
+		     (command->purpose & RETAKES) != 0 && snapshot_is_being_removed(command) &&
+			     (strstr(result.output, "not found") != NULL || !result.is_certain))) {
 		check_finish(command);
 	}
 	/* Unless a command was cut off, nothing of the action can happen later. */

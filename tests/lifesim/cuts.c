@@ -83,7 +83,7 @@ static bool write_succeeds(struct host *host, struct model_volume *volume, uint6
 	while (block < volume->blocks && volume->block[block].user != NULL) {
 		block++;
 	}
-	if (block == volume->blocks) {
+	if (exempts(BLOCKS_BUSY, block == volume->blocks)) {
 		return true;
 	}
 
@@ -122,9 +122,7 @@ static void trial_find_volumes(void)
 							    local_disks_of(&world.host[k]));
 		}
 		if (is_usable) {
-			/* A host that is cut off keeps an exclusive volume while its write waits.
-			 */
-			trial.is_mirrored[trial.count] = is_mirrored && !volume->vol->exclusive;
+			trial.is_mirrored[trial.count] = is_mirrored;
 			trial.volume[trial.count++] = volume;
 		}
 	}
@@ -171,13 +169,28 @@ static void check_cable(size_t failed_before)
 	}
 }
 
+/* A host that is cut off keeps an exclusive volume while its write waits. */
+static bool is_held_elsewhere(const struct model_volume *volume, const struct host *host)
+{
+	bool is_used = false;
+
+	for (uint32_t i = 0; i < volume->blocks; i++) {
+		const struct process *user = volume->block[i].user;
+
+		is_used |= user != NULL && user->alive && user->host != host;
+	}
+	return is_used && volume->vol->exclusive;
+}
+
 static bool host_serves(struct host *host)
 {
 	bool serves = !monitor_fails(host);
 
 	for (size_t i = 0; serves && i < trial.count; i++) {
 		serves = !trial.is_mirrored[i] || !trial.volume[i]->present ||
-			 write_succeeds(host, trial.volume[i], SERVE_WRITE_US);
+			 exempts(HELD_ELSEWHERE, is_held_elsewhere(trial.volume[i], host)) ||
+			 write_succeeds(host, trial.volume[i], SERVE_WRITE_US) ||
+			 exempts(HELD_ELSEWHERE, is_held_elsewhere(trial.volume[i], host));
 		if (!serves) {
 			world_fail("SERVE the monitor leaves the services on %s, which cannot "
 				   "write %s",

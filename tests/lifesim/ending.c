@@ -44,8 +44,7 @@ static bool end_wait_for_group(void)
 
 	bool is_back = admin_await_group(RETURN_LIMIT_US);
 
-	if (!is_back && group_has_live_copy(model.config) &&
-	    !exempts(LOST_LABEL, restore_lacks_disk())) {
+	if (!is_back && group_has_live_copy(model.config)) {
 		world_fail("LIVE the disk group does not come back");
 	}
 	return !exempts(ENDS_EARLY, !is_back);
@@ -151,7 +150,7 @@ static void end_read_volume(struct model_volume *volume)
 	if (error != -ENODEV && !damage_spares_link(volume->records, volume->vol)) {
 		error = end_read_sound_blocks(volume);
 	}
-	if (error != 0 && !exempts(LOST_LABEL, restore_lacks_disk())) {
+	if (error != 0) {
 		world_fail("LIVE volume %s cannot be read in the end: %s", volume->vol->name,
 			   strerror(-error));
 	}

@@ -28,6 +28,10 @@
 	(1u << FAULT_race | 1u << FAULT_seizure | 1u << FAULT_twin | 1u << FAULT_site)
 
 /* What a fault does to one host, disk or path until it ends. */
+#define HOST_FAULTS \
+	(1u << FAULT_crash | 1u << FAULT_blackout | 1u << FAULT_daemon | 1u << FAULT_rename | \
+	 1u << FAULT_link)
+
 struct effect {
 	LIST_ENTRY(effect) link;
 	enum fault_kind kind;
@@ -49,6 +53,7 @@ struct faults faults;
 static LIST_HEAD(, effect) effects;
 static uint64_t last_us[FAULT_KIND_COUNT]; /* when a fault of the kind last began or ended */
 static uint64_t last_on_disk_us[DISKS_MAX][FAULT_KIND_COUNT];
+static uint64_t last_on_host_us[HOSTS_MAX]; /* the same for the HOST_FAULTS */
 static uint8_t *saved_bytes[DISKS_MAX];
 
 static void fault_on_end(void *ctx)
@@ -88,7 +93,19 @@ void faults_note_disks(enum fault_kind kind, unsigned int disks)
 	}
 }
 
+void faults_note_hosts(enum fault_kind kind, uint64_t hosts)
+{
+	for (unsigned int i = 0; (HOST_FAULTS & 1u << kind) != 0 && i < world.host_count; i++) {
+		last_on_host_us[i] = (hosts >> i & 1) != 0 ? world.now_us : last_on_host_us[i];
+	}
+}
+
 /* ---- effects that last ---- */
+
+static uint64_t effect_hosts(const struct effect *effect)
+{
+	return effect->host != NULL ? effect->peers | 1u << effect->host->index : 0;
+}
 
 /* The master may give up the disks on either end of a link, unless most hosts are on one. */
 static unsigned int effect_disks(const struct effect *effect)
@@ -140,6 +157,7 @@ static void effect_switch(const struct effect *effect, bool on)
 	faults.changed_us = last_us[effect->kind] = world.now_us;
 	faults_note_disks(disk != NULL || effect->kind == FAULT_link ? effect->kind : FAULT_disk,
 			  effect_disks(effect));
+	faults_note_hosts(effect->kind, effect_hosts(effect));
 	if (effect->kind == FAULT_link || effect->kind == FAULT_cable) {
 		assert(host != NULL);
 		world_trace("FAULT %s %s %s", host->node, on ? "loses" : "regains",
@@ -551,6 +569,7 @@ static void fault_begin(void *ctx)
 	faults.begun += kind != FAULT_interrupt && kind != FAULT_clock;
 	faults_note(kind);
 	faults_note_disks(kind, (unsigned int)step->disks);
+	faults_note_hosts(kind, step->hosts ?: UINT64_MAX);
 
 	for (unsigned int i = 0; handlers[kind].of_host != NULL && i < world.host_count; i++) {
 		if (selects(step->hosts, i)) {
@@ -723,6 +742,20 @@ bool faults_since(uint32_t kinds, uint64_t since_us)
 		seen |= last_us[kind] > since_us ? 1u << kind : 0;
 	}
 	return (seen & kinds) != 0;
+}
+
+unsigned int faults_hosts_since(uint64_t since_us)
+{
+	uint64_t hosts = 0;
+
+	for (struct effect *at = LIST_FIRST(&effects); at != NULL; at = LIST_NEXT(at, link)) {
+		hosts |= !at->has_ended && (HOST_FAULTS & 1u << at->kind) != 0 ? effect_hosts(at)
+									       : 0;
+	}
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		hosts |= last_on_host_us[i] > since_us ? 1u << i : 0;
+	}
+	return (unsigned int)hosts;
 }
 
 static uint64_t lately_us(void)

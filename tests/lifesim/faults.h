@@ -114,11 +114,15 @@ bool faults_lately(uint32_t kinds);
  */
 unsigned int faults_disks_since(uint32_t kinds, uint64_t since_us);
 unsigned int faults_disks_lately(uint32_t kinds);
+/* Returns a bit for each host that has lost its power, a daemon or its data links since then. */
+unsigned int faults_hosts_since(uint64_t since_us);
 /* Returns true if no disk is damaged, and no fault since that time has harmed a host or a disk. */
 bool faults_are_absent_since(uint64_t since_us);
-/* Records that a fault of the kind begins; that it is in effect on the disks of the mask. */
+/* Records that a fault of the kind begins; that it is in effect on the disks or hosts of the mask.
+ */
 void faults_note(enum fault_kind kind);
 void faults_note_disks(enum fault_kind kind, unsigned int disks);
+void faults_note_hosts(enum fault_kind kind, uint64_t hosts);
 /* Waits until the timed faults have ended, and all hosts have noticed. */
 void faults_await_calm(void);
 /*

@@ -38,7 +38,7 @@ static struct trial {
 	struct host *lost,
 		*holder; /* The holder has opened the first volume exclusively, or is NULL. */
 	bool is_split, is_idle;
-	unsigned int failed_disks;
+	bool has_failed_disk;
 	uint64_t began_us; /* 0: no step runs */
 } trial;
 
@@ -47,6 +47,7 @@ static struct trial {
 static void note_loss(void)
 {
 	faults_note(FAULT_crash);
+	faults_note_hosts(FAULT_crash, UINT64_MAX); /* Each host waits for the fencing. */
 	faults.begun++;
 	faults.changed_us = world.now_us;
 }
@@ -117,6 +118,12 @@ struct probe {
 	uint8_t data[VX_BLOCK];
 };
 
+struct stable {
+	struct model_volume *volume; /* NULL: no block is watched */
+	uint64_t block;
+	const struct probe *first;
+};
+
 static int probe_main(void *ctx)
 {
 	struct probe *probe = ctx;
@@ -129,27 +136,38 @@ static int probe_main(void *ctx)
 	return front_transfer(&io);
 }
 
-/* The first read of a script sets what all later ones must return. */
-void fencings_play_stable(const struct step *step)
+/* The first read sets what all later ones must return. Returns false if a read fails or waits. */
+static bool stable_check(struct stable *stable, struct host *host, uint64_t limit_us)
 {
-	static const struct probe *first;
-
 	for (unsigned int i = 0; i < STABLE_READS; i++) {
 		struct probe *probe = world_alloc(sizeof(*probe));
 
-		probe->volume = model_named(step->volume);
-		probe->block = step->first;
+		probe->volume = stable->volume;
+		probe->block = stable->block;
 
-		struct process *process =
-			process_start(step_host(step), "probe", probe_main, probe);
+		struct process *process = process_start(host, "probe", probe_main, probe);
 
-		if (!process_wait(process, 10 * SECONDS) || process->status != 0) {
-			world_fail("EXPECT %s cannot be read", step->volume);
+		if (!process_wait(process, limit_us) || process->status != 0) {
+			return false;
 		}
-		first = first ?: probe;
-		if (memcmp(first->data, probe->data, VX_BLOCK) != 0) {
-			world_fail("STABLE a block of %s changes without a write", step->volume);
+		stable->first = stable->first ?: probe;
+		if (evaluates(STABLE, stable->first != probe) &&
+		    memcmp(stable->first->data, probe->data, VX_BLOCK) != 0) {
+			world_fail("STABLE a block of %s changes without a write",
+				   stable->volume->vol->name);
 		}
+	}
+	return true;
+}
+
+void fencings_play_stable(const struct step *step)
+{
+	static struct stable stable;
+
+	stable.volume = model_named(step->volume);
+	stable.block = step->first;
+	if (!stable_check(&stable, step_host(step), 10 * SECONDS)) {
+		world_fail("EXPECT %s cannot be read", step->volume);
 	}
 }
 
@@ -292,11 +310,7 @@ static void trial_load(uint64_t for_us)
 void fencings_on_result(const struct model_volume *volume, uint64_t began_us, int error)
 {
 	for (size_t i = 0; trial.began_us != 0 && i < trial.count; i++) {
-		const bool is_harmed = (damage_family_disks(volume->records, volume->vol) &
-					trial.failed_disks) != 0;
-
-		if (trial.volume[i] == volume && began_us >= trial.began_us && error == -EIO &&
-		    !is_harmed) {
+		if (trial.volume[i] == volume && began_us >= trial.began_us && error == -EIO) {
 			world_fail("GO_ON the I/O of %s fails on %s during a fencing",
 				   volume->vol->name, world.running->host->node);
 		}
@@ -308,21 +322,73 @@ static void trial_add_trouble(enum trouble trouble, uint64_t for_us)
 	const unsigned int disk = (unsigned int)random_below(FOR_CHOICES, san.disk_count);
 	struct host *second = &world.host[(trial.lost->index + 1) % world.host_count];
 
+	trial.has_failed_disk = trouble != TROUBLE_NONE && trouble != TROUBLE_HOST;
 	if (trouble == TROUBLE_DISK) {
-		trial.failed_disks = 1u << disk;
 		faults_cut_disk(&san.disk[disk], for_us);
 	} else if (trouble == TROUBLE_ARRAY) {
-		trial.failed_disks = 1u << disk;
 		faults_cut_disk(&san.disk[disk], MAX(for_us / 4, ARRAY_BOOT_US));
 		faults_lose_cache(&san.disk[disk]);
 	} else if (trouble == TROUBLE_OUTAGE) {
-		trial.failed_disks = UINT32_MAX;
 		for (unsigned int i = 0; i < san.disk_count; i++) {
 			faults_cut_disk(&san.disk[i], for_us / 4);
 		}
 	} else if (trouble == TROUBLE_HOST) {
 		world_trace("FAULT %s loses its power too", second->node);
 		host_crash(second, SECONDS);
+	}
+}
+
+/* Lets the host that is about to crash begin a write which one disk will never get. */
+static struct stable trial_tear_write(uint64_t choice)
+{
+	struct model_volume *volume = trial.volume[trial.count - 1];
+	const unsigned int disks = damage_used_disks(volume->records, volume->vol);
+	uint32_t block = 0;
+
+	while (block < volume->blocks &&
+	       (!volume->block[block].known || volume->block[block].user != NULL)) {
+		block++;
+	}
+	if (block == volume->blocks || disks == 0 || volume->vol->exclusive || !setting_is("all")) {
+		return (struct stable){ 0 };
+	}
+	while ((disks >> choice % san.disk_count & 1) == 0) {
+		choice++;
+	}
+	san.disk[choice % san.disk_count].path[trial.lost->index].writes_stall_us =
+		world.now_us + SECONDS;
+	(void)application_begin(trial.lost, volume, IO_WRITE, block, 1);
+	thread_sleep(50 * MS);
+	return (struct stable){ .volume = volume, .block = block };
+}
+
+/* No application may write the block until stable_release(). */
+static void stable_hold(struct stable *stable)
+{
+	struct model_block *block =
+		stable->volume != NULL ? &stable->volume->block[stable->block] : NULL;
+
+	if (block != NULL && (block->user == NULL || !block->user->alive)) {
+		block->user = world.running;
+	} else {
+		stable->volume = NULL;
+	}
+}
+
+static void stable_release(struct stable *stable)
+{
+	if (stable->volume != NULL) {
+		stable->volume->block[stable->block].user = NULL;
+	}
+	stable->volume = NULL;
+}
+
+static void trial_check_stable(struct stable *stable)
+{
+	for (unsigned int i = 0; stable->volume != NULL && i < world.host_count; i++) {
+		if (world.host[i].up) {
+			(void)stable_check(stable, &world.host[i], SECONDS);
+		}
 	}
 }
 
@@ -344,6 +410,10 @@ void fencings_play_lose(const struct step *step)
 	trial.lost = step_host(step);
 	trial.is_split = random_chance(FOR_CHOICES, 60);
 	trial.is_idle = group_is_idle(holder);
+
+	struct stable stable =
+		trial.is_split ? (struct stable){ 0 } : trial_tear_write(step->choices);
+
 	trial.began_us = world.now_us;
 	note_loss();
 	fencer_set_broken(true);
@@ -353,9 +423,14 @@ void fencings_play_lose(const struct step *step)
 		world_trace("FAULT %s loses its power", trial.lost->node);
 		host_crash(trial.lost, SECONDS);
 	}
+	stable_hold(&stable);
 	trial_load(NOTICE_US);
 	check_waiting_hosts();
+	trial_check_stable(&stable);
 	trial_add_trouble(random_below(FOR_CHOICES, TROUBLE_COUNT), wait_us * 2);
+	if (trial.has_failed_disk) { /* The mirror that was read may be gone. */
+		stable_release(&stable);
+	}
 	trial_load(wait_us);
 	trial.began_us = 0;
 	if (trial.is_split && random_chance(FOR_CHOICES, 40)) {
@@ -364,6 +439,8 @@ void fencings_play_lose(const struct step *step)
 	}
 	fencer_set_broken(false);
 	thread_sleep(10 * SECONDS);
+	trial_check_stable(&stable);
+	stable_release(&stable);
 	note_loss();
 	if (trial.holder != NULL) {
 		(void)front_release(holder);

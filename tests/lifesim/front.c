@@ -56,17 +56,6 @@ static struct device *device_find(const struct host *host, uint64_t vol_rid)
 	return device;
 }
 
-bool front_waits_on_former_group(void)
-{
-	for (const struct device *at = LIST_FIRST(&devices); at != NULL; at = LIST_NEXT(at, link)) {
-		if (at->vxiod->alive && at->in_flight > 0 && at->volume->holds != 0 &&
-		    !model_has_group(at->volume->group->dgid)) {
-			return true;
-		}
-	}
-	return false;
-}
-
 static struct device *device_find_named(const struct host *host, const char *name)
 {
 	struct device *device = LIST_FIRST(&devices);

@@ -35,7 +35,5 @@ bool front_close(struct transfer *transfer, uint64_t limit_us);
 bool front_hold(const struct host *host, const char *name);
 /* Closes it. Returns false if its device has gone meanwhile. */
 bool front_release(const struct host *host);
-/* Returns true if a request waits for a suspended volume of a group that has been replaced. */
-bool front_waits_on_former_group(void);
 
 #endif

@@ -140,7 +140,6 @@ const Vx__Plex *healing_find_due(const Vx__Config *config)
 		}
 		if (plex_awaits_repair(plex) && plex_is_on(config, plex, disk_is_in_group) &&
 		    plex_can_return(config, plex) &&
-		    !exempts(PAUSED_REPAIR, plex->is_log && vol->sync_paused) &&
 		    !exempts(SITE_WAITS, plex_waits_for_site(config, plex)) &&
 		    !exempts(NO_HEALTHY_SOURCE,
 			     !volume_has_source_on(config, vol, disk_is_healthy))) {

@@ -96,6 +96,31 @@ bool host_is_master(struct host *host)
 	return host_has_role(host, true);
 }
 
+void host_observe(const Vx__Ipc *msg)
+{
+	const Vx__View *view =
+		msg->body_case == VX__IPC__BODY_STEP_RUN ? msg->step_run->view : NULL;
+
+	if (view != NULL && view->master != 0) {
+		struct host *host = world.running->host, *master = &world.host[view->master - 1];
+
+		if (host->master != NULL && host->master != master) {
+			host->master->deposed_us = world.now_us;
+		}
+		host->master = master;
+	}
+}
+
+unsigned int host_masters_since(const struct host *host, uint64_t since_us)
+{
+	unsigned int hosts = host->master != NULL ? 1u << host->master->index : 0;
+
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		hosts |= world.host[i].deposed_us > since_us ? 1u << i : 0;
+	}
+	return hosts;
+}
+
 static void host_join(struct host *host)
 {
 	Vx__AdmStart start = VX__ADM_START__INIT;

@@ -18,6 +18,10 @@ void host_crash(struct host *host, uint64_t off_us);
 void host_reboot(struct host *host);
 bool host_is_member(struct host *host);
 bool host_is_master(struct host *host);
+/* Sees each message that a daemon sends to another daemon of its host. */
+void host_observe(const Vx__Ipc *msg);
+/* Returns a bit for the master of this host's view, and for each host that was one since then. */
+unsigned int host_masters_since(const struct host *host, uint64_t since_us);
 /* Returns a host that is up, or NULL. */
 struct host *host_any(enum generator generator);
 

@@ -8,6 +8,7 @@
 
 #include "base/errors.h"
 #include "base/proto.h"
+#include "tests/lifesim/host.h"
 #include "tests/lifesim/model.h"
 #include "tests/lifesim/estate.h"
 
@@ -298,6 +299,7 @@ int ipc_client_send(struct ipc_client *client, const Vx__Ipc *msg)
 	if (client->connection == NULL) {
 		return -ENOTCONN;
 	}
+	host_observe(msg);
 	(estate.is_played ? estate_observe : model_observe)(msg);
 	return connection_send(client->connection, true, msg);
 }

@@ -191,6 +191,7 @@ static int usage(FILE *out)
 	      "  --verbs           print the actions, also those derived from the verbs\n"
 	      "  --mutant NAME     drop a rule of base/mutant.h\n"
 	      "  --mutants         fail if the script of such a rule does not notice that\n"
+	      "  --fail-at NAME    fail when a run uses this exemption of exemptions.def\n"
 	      "  --faults KIND,... \"all\", \"none\", or some of these kinds:\n",
 	      out);
 	for (size_t i = 0; (FAULTS_DRAWN & 1u << i) != 0; i++) {
@@ -233,25 +234,41 @@ static bool option_take(int letter, const char *value)
 	options.checks_mutants |= letter == 'M';
 	options.shrinks |= letter == 'r';
 	return letter != '?' && (letter != 'k' || kinds_parse(value)) &&
-	       (letter != 'm' || mutant_choose(value));
+	       (letter != 'm' || mutant_choose(value)) && (letter != 'e' || tally_fail_at(value));
 }
 
 static const struct option longs[] = {
-	{ "seed", required_argument, NULL, '1' },    { "seeds", required_argument, NULL, 's' },
-	{ "seconds", required_argument, NULL, 'T' }, { "first", required_argument, NULL, 'f' },
-	{ "jobs", required_argument, NULL, 'j' },    { "faults", required_argument, NULL, 'k' },
-	{ "favour", required_argument, NULL, 'a' },  { "mutant", required_argument, NULL, 'm' },
-	{ "trace", no_argument, NULL, 't' },	     { "keep-going", no_argument, NULL, 'g' },
-	{ "coverage", no_argument, NULL, 'c' },	     { "repairs", no_argument, NULL, 'P' },
-	{ "moves", no_argument, NULL, 'o' },	     { "relayout", no_argument, NULL, 'Y' },
-	{ "sites", no_argument, NULL, 'S' },	     { "verbs", no_argument, NULL, 'v' },
-	{ "help", no_argument, NULL, 'h' },	     { "mutants", no_argument, NULL, 'M' },
-	{ "script", required_argument, NULL, 'x' },  { "shrink", no_argument, NULL, 'r' },
-	{ "counts", required_argument, NULL, 'C' },  { "local", no_argument, NULL, 'L' },
-	{ "ioship", no_argument, NULL, 'I' },	     { "fencings", no_argument, NULL, 'F' },
-	{ "begin", required_argument, NULL, 'b' },   { "troubles", required_argument, NULL, 'u' },
-	{ "match", required_argument, NULL, 'H' },   { "part", required_argument, NULL, 'p' },
-	{ "story", required_argument, NULL, 'y' },   { NULL, 0, NULL, 0 },
+	{ "seed", required_argument, NULL, '1' },
+	{ "seeds", required_argument, NULL, 's' },
+	{ "seconds", required_argument, NULL, 'T' },
+	{ "first", required_argument, NULL, 'f' },
+	{ "jobs", required_argument, NULL, 'j' },
+	{ "faults", required_argument, NULL, 'k' },
+	{ "favour", required_argument, NULL, 'a' },
+	{ "mutant", required_argument, NULL, 'm' },
+	{ "trace", no_argument, NULL, 't' },
+	{ "keep-going", no_argument, NULL, 'g' },
+	{ "coverage", no_argument, NULL, 'c' },
+	{ "repairs", no_argument, NULL, 'P' },
+	{ "moves", no_argument, NULL, 'o' },
+	{ "relayout", no_argument, NULL, 'Y' },
+	{ "sites", no_argument, NULL, 'S' },
+	{ "verbs", no_argument, NULL, 'v' },
+	{ "help", no_argument, NULL, 'h' },
+	{ "mutants", no_argument, NULL, 'M' },
+	{ "script", required_argument, NULL, 'x' },
+	{ "shrink", no_argument, NULL, 'r' },
+	{ "counts", required_argument, NULL, 'C' },
+	{ "local", no_argument, NULL, 'L' },
+	{ "ioship", no_argument, NULL, 'I' },
+	{ "fencings", no_argument, NULL, 'F' },
+	{ "begin", required_argument, NULL, 'b' },
+	{ "troubles", required_argument, NULL, 'u' },
+	{ "match", required_argument, NULL, 'H' },
+	{ "part", required_argument, NULL, 'p' },
+	{ "story", required_argument, NULL, 'y' },
+	{ "fail-at", required_argument, NULL, 'e' },
+	{ NULL, 0, NULL, 0 },
 };
 
 int main(int argc, char **argv)

@@ -58,11 +58,9 @@ void owners_on_command(const struct host *host, const char *line)
 	}
 }
 
-static bool handover_is_excused(const Vx__Config *config)
+static bool handover_is_excused(void)
 {
-	return exempts(TWIN, private_owner->had_twin && world.running->host->had_twin) ||
-	       exempts(OTHER_SIDE,
-		       history_id(config->dg->history) != history_id(model.config->dg->history));
+	return exempts(TWIN, private_owner->had_twin && world.running->host->had_twin);
 }
 
 void owners_on_load(const Vx__Config *config)
@@ -75,13 +73,13 @@ void owners_on_load(const Vx__Config *config)
 	}
 	evaluates(OWNER, private_owner != NULL);
 	if (private_owner != NULL && given_up_us + COMMAND_US < owner_since_us &&
-	    !handover_is_excused(config)) {
+	    !handover_is_excused()) {
 		world_fail(
 			"OWNER host %s takes the group from %s, and no command has asked for that",
 			world.running->host->node, private_owner->node);
 	}
 	if (private_owner != NULL && host != NULL && !is_asked[host->index] &&
-	    asked_us[host->index] < host->booted_us && !handover_is_excused(config)) {
+	    asked_us[host->index] < host->booted_us && !handover_is_excused()) {
 		world_fail("OWNER host %s resumes the group, which %s has had since", host->node,
 			   private_owner->node);
 	}

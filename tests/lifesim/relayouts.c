@@ -207,8 +207,7 @@ const Vx__Vol *relayouts_find_unfinished(const Vx__Config *config)
 		if (relayout_is_due(config, vol) &&
 		    !exempts(RELAYOUT_SPACE,
 			     strstr(vol->relayout->obstacle, "needs a successor") != NULL) &&
-		    !exempts(RELAYOUT_RECORD, obstacle_exists(config, vol)) &&
-		    !exempts(RELAYOUT_DISK, !damage_spares_disks(config, vol))) {
+		    !exempts(RELAYOUT_RECORD, obstacle_exists(config, vol))) {
 			return vol;
 		}
 	}

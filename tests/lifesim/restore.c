@@ -101,17 +101,6 @@ bool restore_is_due(void)
 	return model.goes_back;
 }
 
-bool restore_lacks_disk(void)
-{
-	for (size_t i = 0; wiped != NULL && disks_have_damage() && i < wiped->n_dm; i++) {
-		if (!wiped->dm[i]->removed && san_disk_with_id(wiped->dm[i]->diskid) == NULL &&
-		    config_dm_disk(model.config, wiped->dm[i]->diskid) != NULL) {
-			return true;
-		}
-	}
-	return false;
-}
-
 /* The administrator gives up no disk while all are sound, but tries another host. */
 static bool restore_with(struct host *host, const char *force)
 {

@@ -7,9 +7,6 @@
 
 /* Returns true if the disks were wiped, and no host has loaded the group since. */
 bool restore_is_due(void);
-/* Returns true if a wiped disk has not got its label back, while a disk is dead or refuses writes.
- */
-bool restore_lacks_disk(void);
 /* Returns true if vxconfigrestore has imported the group. */
 bool restore_run(struct host *host);
 /* For each volume that waits for a choice, chooses a plex that was up to date before the wipe. */

@@ -162,16 +162,6 @@ void sites_lose_cache(unsigned int disk)
 	}
 }
 
-static bool write_is_unacknowledged(const struct model_block *block, uint32_t stamp)
-{
-	for (size_t i = 0; i < block->maybe_count; i++) {
-		if (block->maybe[i] == stamp) {
-			return true;
-		}
-	}
-	return false;
-}
-
 static void point_check(size_t index, size_t name)
 {
 	const Vx__Plex *plex = volume_mirror(model.config, model.volume[index], name);
@@ -188,11 +178,6 @@ static void point_check(size_t index, size_t name)
 		}
 		evaluates(SITE, true);
 		memcpy(&stamp, bytes, sizeof(stamp));
-		if (exempts(OLD_OWNER, stamp > last_stamp[name] && faults_had(FAULT_seizure) &&
-					       write_is_unacknowledged(
-						       &model.volume[index]->block[i], stamp))) {
-			continue;
-		}
 		if (stamp > last_stamp[name]) {
 			world_fail("SITE plex %s has write %u, which was issued after the detach "
 				   "of %s",

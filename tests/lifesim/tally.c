@@ -4,6 +4,7 @@
 
 #include <fcntl.h>
 #include <stdatomic.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -21,6 +22,7 @@ static const struct {
 };
 
 static uint64_t of_this_run[COUNTER_COUNT];
+static enum counter fatal = COUNTER_COUNT;
 
 static struct tally {
 	atomic_ullong runs, runs_with[COUNTER_COUNT], times[COUNTER_COUNT];
@@ -47,6 +49,16 @@ bool tally_open(const char *file)
 	return tally != MAP_FAILED;
 }
 
+bool tally_fail_at(const char *exemption)
+{
+	for (enum counter i = 0; i < COUNTER_COUNT; i++) {
+		if (counters[i].is_exemption && strcmp(counters[i].name, exemption) == 0) {
+			fatal = i;
+		}
+	}
+	return fatal != COUNTER_COUNT;
+}
+
 void tally_action(const struct action *action, bool has_succeeded)
 {
 	tally->drawn[action - actions]++;
@@ -57,6 +69,9 @@ void tally_count(enum counter counter)
 {
 	if (of_this_run[counter]++ == 0 && counters[counter].is_exemption) {
 		world_trace("EXEMPTION %s", counters[counter].name);
+	}
+	if (counter == fatal) {
+		world_fail("EXEMPTION %s is used", counters[counter].name);
 	}
 }
 

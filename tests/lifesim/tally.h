@@ -31,6 +31,8 @@ static inline bool tally_count_if(enum counter counter, bool condition)
 
 /* All runs add to the counts. With a file, other simulators that use it add to them too. */
 bool tally_open(const char *file);
+/* Lets a run fail when it uses this exemption. Returns false if there is none of that name. */
+bool tally_fail_at(const char *exemption);
 void tally_action(const struct action *action, bool has_succeeded);
 /* The run has passed. */
 void tally_end_run(void);

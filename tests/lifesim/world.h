@@ -36,6 +36,8 @@ struct host {
 	uint64_t booted_us;
 	uint64_t erased_us;	    /* It has lost its local state then; 0: never. */
 	uint64_t apart_us;	    /* It was in a ring of its own until then. */
+	struct host *master;	    /* of its last view; NULL: it has had none */
+	uint64_t deposed_us;	    /* Another master has last taken its place in a view then. */
 	unsigned int power_cuts;    /* the faults that keep it off */
 	uint64_t encrypts_since_us; /* Its Corosync does; 0: it does not. */
 	int64_t clock_offset_ms;
