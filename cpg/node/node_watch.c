@@ -20,7 +20,8 @@ static const struct {
 static void watch_check(struct node *node, enum node_client client)
 {
 	struct node_watch *watch = &node->watch;
-	const bool is_needed_alone = client == NODE_CONFIGD && !LIFE_MUTANT(R56_ALONE);
+	const bool is_needed_alone =
+		(client == NODE_CONFIGD || !view_is_settled(node->core)) && !LIFE_MUTANT(R56_ALONE);
 	const bool is_needed = view_state(node->core) == VS_MEMBER &&
 			       (view_current(node->core)->member_count > 1 || is_needed_alone) &&
 			       node->client[client] != NULL;

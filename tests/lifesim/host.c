@@ -132,7 +132,7 @@ static void host_join(struct host *host)
 	proto_free(shell_ask(host, IPC_CLUSTD, &question, start.join_timeout_ms));
 }
 
-/* Pacemaker stops a failed resource before it starts it, and the agent's stop also ends a daemon that hangs. */
+/* Pacemaker stops a failed resource before it starts it, and that ends a daemon that hangs. */
 static void host_end_hung_vxconfigd(const struct host *host)
 {
 	struct process *vxconfigd = process_find(host, "vxconfigd");
