@@ -463,6 +463,8 @@
 	X(V178_KNOWN, "a worker's job leaves out a log that is known to hang") \
 	X(R11_OWN_DISK, "a requested reconfiguration waits for a disk inside a host") \
 	X(V136_HELD, "a store that waits for the detach of a log does not count as hanging") \
+	X(R11_SAN, "no node aborts for a shared disk that hangs for all nodes") \
+	X(R11_OWN_PATH, "a node whose own paths hang gives way to the others") \
 	X(R11_ALONE, "a node that waits for a disk aborts only for the sake of another member") \
 	X(V178_WAIT, "a reconfiguration leaves out a log that hangs") \
 	X(R38_RESERVATIONS, "all I/O stops if a fencing may leave the node running") \

@@ -86,6 +86,7 @@ struct view_packet {
 	struct view_ring ring;
 	uint32_t round;
 	bool awaits_fencing; /* RSTART (R38) */
+	bool disks_hang;     /* BUSY (R11); the shell sets it */
 	/* HELLO */
 	uint32_t coordinator;
 	bool member, let_go, ran, watched, io_runs;
@@ -289,8 +290,8 @@ bool view_has_run(const struct view_core *core);    /* it was settled once since
 void view_remembers(const struct view_core *core, struct view_memory *out_memory);
 /* Does Corosync still see the vxclustd of that node, with that pid? */
 bool view_in_ring(const struct view_core *core, uint32_t nodeid, uint32_t pid);
-/* R11: no other node is left that has done I/O in this view or the one before. */
-bool view_is_last_to_run(const struct view_core *core);
+/* R11: another member has done I/O before, and does not wait for hanging disks as this one does. */
+bool view_others_can_go_on(const struct view_core *core);
 /* R11: nobody leaves or joins by this reconfiguration. */
 bool view_keeps_members(const struct view_core *core);
 bool view_is_quorate(const struct view_core *core);

@@ -149,6 +149,7 @@ struct view_core {
 	enum view_mute mute;
 	uint32_t stall_ms; /* that Corosync tolerates */
 	bool heard[VX_NODES_MAX];     /* by index in node[]: since others began to wait */
+	bool disks_hang[VX_NODES_MAX]; /* by index in view.member[]: as its last BUSY has said */
 	uint32_t asked[VX_NODES_MAX]; /* Pacemaker was asked to fence these since the last change */
 	size_t asked_count;
 

@@ -40,17 +40,27 @@ static bool view_is_yet_to_run(const struct view_core *core, uint32_t nodeid)
 	return false;
 }
 
-bool view_is_last_to_run(const struct view_core *core)
+static bool view_disks_hang(const struct view_core *core, uint32_t nodeid)
 {
+	const struct view_member *member = view_member_of(&core->view, nodeid);
+
+	return member != NULL && core->disks_hang[member - core->view.member];
+}
+
+bool view_others_can_go_on(const struct view_core *core)
+{
+	const bool hang_here = view_disks_hang(core, core->nodeid) && !LIFE_MUTANT(R11_SAN);
+
 	for (size_t i = 0; core->have_view && i < core->view.member_count; i++) {
 		const struct view_member *member = &core->view.member[i];
 
 		if (member->nodeid != core->nodeid && !view_is_yet_to_run(core, member->nodeid) &&
-		    view_in_ring(core, member->nodeid, (uint32_t)member->incarnation)) {
-			return false;
+		    view_in_ring(core, member->nodeid, (uint32_t)member->incarnation) &&
+		    !(hang_here && (core->disks_hang[i] || LIFE_MUTANT(R11_OWN_PATH)))) {
+			return true;
 		}
 	}
-	return core->have_view && core->ran;
+	return !core->have_view || !core->ran;
 }
 
 bool view_keeps_members(const struct view_core *core)
@@ -81,6 +91,7 @@ void view_watch(struct view_core *core, struct view_effects *fx)
 	} else {
 		view_fx_timer_cancel(fx, VT_BUSY);
 		view_fx_timer_cancel(fx, VT_MUTE);
+		memset(core->disks_hang, 0, sizeof(core->disks_hang));
 	}
 }
 
@@ -186,12 +197,16 @@ static void view_mute_judge(struct view_core *core, struct view_effects *fx)
 void view_watch_heard(struct view_core *core, const struct view_packet *packet,
 		      struct view_effects *fx)
 {
+	const struct view_member *member = view_member_of(&core->view, packet->from);
 	int index = view_node_index(core, packet->from, packet->pid);
 
 	if (index < 0) {
 		return;
 	}
 	core->heard[index] = true;
+	if (packet->type == VP_BUSY && member != NULL) {
+		core->disks_hang[member - core->view.member] = packet->disks_hang;
+	}
 	if (!core->busy || packet->type != VP_BUSY || packet->from != core->nodeid ||
 	    packet->pid != (uint32_t)core->self.incarnation) {
 		return;

@@ -92,6 +92,7 @@ static void fx_send(struct node *node, struct view_packet *packet)
 	if (packet->type == VP_ASK) {
 		packet->look = node->look;
 	}
+	packet->disks_hang = node_disks_hang(node);
 	log_debug("send %s epoch=%llx round=%u", view_packet_name(packet->type),
 		  (unsigned long long)packet->epoch, packet->round);
 	data = packet_from_view(packet, ++node->serial, &length);

@@ -231,6 +231,7 @@ struct node {
 	struct loop_timer kept_timer;
 	bool iod_clean;
 	bool iod_is_old; /* R21: it is older than release 0.5.0 */
+	uint64_t disks_hang_ms;	   /* R11: when it last said that a last mirror hangs */
 	bool configd_stopped; /* by hand: not lost */
 	bool configd_died;    /* and is to be started again */
 	bool configd_left;    /* it did not last: not any more */
@@ -382,6 +383,8 @@ void node_work_client_up(struct node *node, enum node_client client);
 void node_work_client_down(struct node *node, enum node_client client);
 /* Its connection closed: it says nothing any more, and is waited for until it is gone. */
 void node_work_configd_closed(struct node *node);
+/* R11: the last mirror of a volume hangs here, on a shared disk. */
+bool node_disks_hang(const struct node *node);
 bool node_work_waits_configd(const struct node *node);
 /* It is not started any more: what needs it has stalled. */
 void node_work_configd_given_up(struct node *node);

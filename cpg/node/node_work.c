@@ -74,15 +74,23 @@ static bool work_is_of_join(const struct node_work *work)
 	return work->ask.step == VX__STEP__STEP_LOOK || work->ask.step == VX__STEP__STEP_ADMIT;
 }
 
-/* R11: an abort helps only other members, and none of them has another path to this host's disk. */
+static bool is_recent(uint64_t said_ms)
+{
+	return said_ms != 0 && clock_ms() - said_ms < UINT64_C(2) * VX_PROGRESS_MS;
+}
+
+bool node_disks_hang(const struct node *node)
+{
+	return is_recent(node->disks_hang_ms);
+}
+
+/* R11: an abort helps only other members, and only those that can go on without this node. */
 static bool work_abort_helps(const struct node_work *work)
 {
 	const struct view_core *core = work->node->core;
-	const bool is_own_disk = work->own_disk_ms != 0 && !LIFE_MUTANT(R11_OWN_DISK) &&
-				 clock_ms() - work->own_disk_ms < UINT64_C(2) * VX_PROGRESS_MS;
 
-	return !(view_is_last_to_run(core) && !LIFE_MUTANT(R11_ALONE)) &&
-	       !(view_keeps_members(core) && is_own_disk);
+	return (view_others_can_go_on(core) || LIFE_MUTANT(R11_ALONE)) &&
+	       !(view_keeps_members(core) && is_recent(work->own_disk_ms) && !LIFE_MUTANT(R11_OWN_DISK));
 }
 
 static bool work_may_wait(const struct node_work *work)
@@ -330,6 +338,10 @@ static void work_take_durable(struct node_work *work, const Vx__StepAck *ack)
 
 void node_work_ack(struct node *node, enum node_client client, const Vx__StepAck *ack)
 {
+	if (ack->disks_hang) {
+		node->disks_hang_ms = clock_ms();
+		return;
+	}
 	for (int i = 0; i < NODE_WORKS; i++) {
 		struct node_work *work = &node->work[i];
 

@@ -186,6 +186,7 @@ int packet_to_view(const Vx__Cpg *msg, uint32_t from, uint32_t pid, struct view_
 		return view_from(msg->newview->view, &to->view);
 	case VX__CPG__BODY_BUSY:
 		to->type = VP_BUSY;
+		to->disks_hang = msg->busy->disks_hang;
 		ring_from(msg->busy->ring, &to->ring);
 		return 0;
 	case VX__CPG__BODY_STEP_DONE:
@@ -347,6 +348,7 @@ static void body_to(const struct view_packet *from, struct packet_parts *parts)
 		return;
 	case VP_BUSY:
 		PARTS_BODY(parts, busy, busy, BUSY)->ring = &parts->ring;
+		parts->body.busy.disks_hang = from->disks_hang;
 		return;
 	case VP_STEP_DONE:
 		PARTS_BODY(parts, step_done, step_done, STEP_DONE)->reason = reason;

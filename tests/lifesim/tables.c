@@ -70,6 +70,7 @@ const struct trouble troubles[] = {
 	{ "path",           ON_PATH, HAS_PEERS,   10, "path",   "fault path hosts=$H disks=$D\n", HEAL(path, "hosts=$H disks=$D") },
 	{ "disk-fails",     ON_DISK, 0,           20, "disk",   "fault disk disks=$D\n", HEAL(disk, "disks=$D") },
 	{ "disk-hangs",     ON_DISK, 0,           80, "hang",   "fault hang hosts=all disks=$D\n", HEAL(hang, "disks=$D") },
+	{ "san-hangs",      ON_ALL,  HAS_SAN,     80, "san",    "fault hang hosts=all disks=all\nsleep 45s\n", HEAL(hang, "disks=all") },
 	{ "disk-full",      ON_DISK, 0,          130, "space",  "fault nospace disks=$D\n", HEAL(nospace, "disks=$D") },
 	{ "disk-cache",     ON_DISK, 0,           20, "disk",   "fault disk disks=$D\nlose-cache $D\nsleep 6s\n", HEAL(disk, "disks=$D") },
 	{ "disk-dead",      ON_DISK, 0,           20, "life",   "fault death disks=$D\n", NULL },

@@ -20,6 +20,8 @@ static struct write_cache {
 	struct durable_block *at[DISK_BLOCKS];
 } caches[DISKS_MAX];
 
+static bool was_lost;
+
 static void block_keep(const struct san_disk *disk, size_t index)
 {
 	struct write_cache *cache = &caches[disk - san.disk];
@@ -74,4 +76,10 @@ void write_cache_lose(struct san_disk *disk)
 		}
 	}
 	write_cache_flush(disk);
+	was_lost = true;
+}
+
+bool write_cache_was_lost(void)
+{
+	return was_lost;
 }

@@ -283,6 +283,14 @@ void clust_progress(struct clust *clust, const Vx__StepRun *run, bool waits, con
 	clust_send_ack(clust, &ack, run);
 }
 
+void clust_tell_disks_hang(struct clust *clust)
+{
+	Vx__StepAck ack = VX__STEP_ACK__INIT;
+
+	ack.progress = ack.disks_hang = true;
+	clust_send_ack(clust, &ack, &(Vx__StepRun)VX__STEP_RUN__INIT);
+}
+
 static void clust_ask(struct clust *clust, const char *reason, bool upgrade)
 {
 	Vx__ReconfAsk ask = VX__RECONF_ASK__INIT;

@@ -53,6 +53,8 @@ void clust_ack(struct clust *clust, const Vx__StepRun *run, int error, const cha
 void clust_ack_found(struct clust *clust, const Vx__StepRun *run, Vx__StepAck *ack);
 /* It goes on. waits: nothing ended since that was said last (R11). */
 void clust_progress(struct clust *clust, const Vx__StepRun *run, bool waits, const char *what);
+/* R11: the last mirror of a volume hangs on this node, on a shared disk. */
+void clust_tell_disks_hang(struct clust *clust);
 /* Asks for a new view that runs the highest protocol of all members (R21). */
 void clust_ask_upgrade(struct clust *clust);
 /* Asks for a view with that member as master (R19); a refusal is logged. */

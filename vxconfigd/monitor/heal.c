@@ -23,6 +23,7 @@
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/heal_group.h"
 #include "vxconfigd/monitor/internal.h"
+#include "vxconfigd/monitor/outage.h"
 #include "vxconfigd/monitor/steps.h"
 #include "vxconfigd/server/server.h"
 
@@ -275,6 +276,7 @@ static void heal_on_time(void *ctx)
 	}
 	steps_on_tick(configd);
 	gone_watch(configd);
+	outage_watch_hangs(configd);
 	loop_timer_set(configd->loop, &all->timer, VX_HEARTBEAT_MS, heal_on_time, configd);
 }
 

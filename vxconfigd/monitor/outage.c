@@ -205,3 +205,39 @@ void outage_poll(struct configd *configd)
 		}
 	}
 }
+
+static bool last_mirror_hangs(const struct group *group)
+{
+	const Vx__Config *config = group->config;
+	struct disk_set *disks = group->configd->disks;
+	bool is_missing[VX_DISKS_MAX], shared_disk_hangs = false, has_no_mirror = false;
+
+	for (size_t i = 0; i < config->n_dm; i++) {
+		const Vx__Dm *dm = config->dm[i];
+
+		is_missing[i] = !disk_is_seen(disks, dm->diskid);
+		shared_disk_hangs |= is_missing[i] && dm->host[0] == '\0' &&
+				     disk_is_seen_or_hangs(disks, dm->diskid);
+	}
+
+	struct availability *list = availability_of_volumes(config, is_missing);
+
+	for (size_t i = 0; i < config->n_vol; i++) {
+		has_no_mirror |= list[i].condition == VOLUME_NO_MIRROR;
+	}
+	free(list);
+	return shared_disk_hangs && has_no_mirror;
+}
+
+void outage_watch_hangs(struct configd *configd)
+{
+	if (configd->is_private || !configd->cluster.member || configd->cluster.settled) {
+		return;
+	}
+	for (const struct group *group = TAILQ_FIRST(&configd->groups); group != NULL;
+	     group = TAILQ_NEXT(group, next)) {
+		if (group->config != NULL && last_mirror_hangs(group)) {
+			clust_tell_disks_hang(configd->clust);
+		}
+	}
+}

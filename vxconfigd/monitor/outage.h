@@ -9,5 +9,7 @@
 void outage_check(struct configd *configd);
 /* Repeats that check for as long as a private group is disabled. */
 void outage_poll(struct configd *configd);
+/* R11: once a second, tells vxclustd if a reconfiguration may be waiting for a shared disk. */
+void outage_watch_hangs(struct configd *configd);
 
 #endif
