@@ -10,6 +10,7 @@
 
 #include "base/format/drl_size.h"
 #include "base/proto.h"
+#include "tests/lifesim/cluster.h"
 #include "tests/lifesim/copies.h"
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
@@ -82,6 +83,12 @@ static void settled_note(struct writes *writes, const struct volconf *conf)
 	    !faults_are_absent_since(world.now_us - MIN(world.now_us, CALM_US)) ||
 	    shell_may_act(faults.utility)) {
 		return;
+	}
+	/* The marks of a lost host stay until it is fenced, however long that takes. */
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		if (fencer_is_pending(&world.host[i])) {
+			return;
+		}
 	}
 
 	const Vx__Vol *vol = config_vol_rid(model.config, conf->rid);

@@ -437,6 +437,7 @@ void fencings_play_lose(const struct step *step)
 		corosync_reunite();
 		thread_sleep(NOTICE_US);
 	}
+	note_loss();
 	fencer_set_broken(false);
 	thread_sleep(10 * SECONDS);
 	trial_check_stable(&stable);
