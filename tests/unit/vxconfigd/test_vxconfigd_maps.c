@@ -201,6 +201,20 @@ START_TEST(a_command_that_fitted_still_fits)
 }
 END_TEST
 
+START_TEST(a_detached_log_without_room_prevents_a_conversion)
+{
+	s->has_old_logs = true;
+	sample_do(s, "vxassist -g data make v 10m layout=mirror nlog=2 init=active d1 d2");
+	s->has_old_logs = false;
+
+	sample_do(s, "vxplex -g data det v-04");
+	config_dm(s->config, "d2")->pub_len = 10 * MIB + sample_plex(s, "v-04")->len;
+	ck_assert(!convert());
+	config_dm(s->config, "d2")->pub_len += 10 * MIB;
+	ck_assert(convert() && has_maps("v"));
+}
+END_TEST
+
 START_TEST(the_maps_grow_with_the_volume)
 {
 	for (size_t i = 0; i < s->config->n_dm; i++) {

@@ -78,9 +78,12 @@ static bool place_find(const struct plan_work *work, struct log_place *place, ui
 	return can_stay || best_len != UINT64_MAX;
 }
 
-/* Makes all logs of the volume that long, or none. A detached log without room stays short. */
+/*
+ * Makes all logs of the volume that long, or none. A detached log without room stays short, but it
+ * prevents a conversion, because its return would end the maps.
+ */
 static bool logs_lengthen(struct plan_work *work, const Vx__Vol *vol, uint64_t len,
-			  bool prefers_move)
+			  bool is_converted)
 {
 	struct log_place place[VX_PLEXES_MAX];
 	size_t count = 0;
@@ -92,9 +95,9 @@ static bool logs_lengthen(struct plan_work *work, const Vx__Vol *vol, uint64_t l
 		place[count] = (struct log_place){ plex, log_subdisk(work->after, plex), 0 };
 
 		/* V80: no two logs of a volume share a disk, so they do not compete for room. */
-		if (place[count].sd != NULL && place_find(work, &place[count], len, prefers_move)) {
+		if (place[count].sd != NULL && place_find(work, &place[count], len, is_converted)) {
 			count++;
-		} else if (plex_is_valid_log(plex)) {
+		} else if (plex_is_valid_log(plex) || is_converted) {
 			return false;
 		}
 	}
