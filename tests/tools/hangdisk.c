@@ -8,7 +8,8 @@
  * While it is stopped (SIGSTOP) what is asked of DISK does not come back, as where a multipath
  * device queues without a path; the name of the disk and its size are still there. After SIGUSR1
  * it stops itself at the next write, and after SIGHUP at the next one behind a private region of the
- * default size. When it ends, all that fails, with ENOTCONN.
+ * default size. SIGALRM is like SIGUSR1, but passes over labels and heartbeats. When it ends,
+ * all that fails, with ENOTCONN.
  * SIGUSR2 starts or ends a reservation conflict: writes fail with EBADE.
  * BYTE is in a bad block: it cannot be read until it was written.
  */
@@ -29,6 +30,7 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "vxconfigd/format/heartbeat.h"
 #include "base/device/udid.h"
 
 #define IO_MAX (1024 * 1024)
@@ -126,6 +128,8 @@ static void serve_write(struct server *server, uint64_t unique, const struct fus
 		return;
 	}
 	if (stop_at_write == SIGUSR1 ||
+	    (stop_at_write == SIGALRM &&
+	     in->offset >= (uint64_t)(HEARTBEAT_BLOCK + HEARTBEAT_BLOCKS) * VX_BLOCK) ||
 	    (stop_at_write == SIGHUP && in->offset >= (uint64_t)VX_PRIV_LEN * VX_SECTOR)) {
 		stop_at_write = 0;
 		raise(SIGSTOP);
@@ -221,6 +225,7 @@ int main(int argc, char **argv)
 	signal(SIGUSR1, on_signal);
 	signal(SIGUSR2, on_signal);
 	signal(SIGHUP, on_signal);
+	signal(SIGALRM, on_signal);
 	if (daemon(0, 0) != 0) {
 		die("%s", strerror(errno));
 	}

@@ -46,7 +46,8 @@ wait_for 30 "all copies are well" not output_has "does not answer" on c vxdg lis
 echo "# a write hangs on the master; then another node dies"
 check "node c becomes master" on a vxclustadm setmaster c
 wait_for 60 "it is" role_is c MASTER
-check "the path hangs" lab pause c hangdisk
+# Behind a heartbeat that hangs, the write would not begin, and would be withdrawn (D20).
+check "the path will hang at the next write to the copy" lab kill c hangdisk ALRM
 check "a change is stored on the other disks" change a "three of four"
 check "node b loses its power" lab crash b
 wait_for 60 "node c cannot go on" daemon_logged c vxclustd "vxconfigd makes no progress"
