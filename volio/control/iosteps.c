@@ -290,6 +290,12 @@ static bool resume_is_full(const Vx__View *view, const struct volume *volume)
 	return volume->conf->is_new || !(volume->conf->was_clean || equal);
 }
 
+/* A load behind a closed gate only holds the volume, and leaves the reading to this step. */
+static bool volume_awaits_maps(const struct volume *volume)
+{
+	return !volume->maps_ready || (volume->holds & VIO_HOLD_MAPS) != 0;
+}
+
 static void resume_volume(struct cluster *cluster, struct volume *volume, void *ctx)
 {
 	const Vx__View *view = cluster->view;
@@ -302,7 +308,7 @@ static void resume_volume(struct cluster *cluster, struct volume *volume, void *
 	if (volume->conf->logs > 0 && (slots_to_fold(view) >> cluster_slot(volume->group) & 1) != 0 && !MUTANT(V18_OWN)) {
 		volume->maps_ready = false; /* its own map was folded, too: what memory calls marked is not on disk any more */
 	}
-	if (!volume->maps_ready || stale_is_in_log(&volume->stale) ||
+	if (volume_awaits_maps(volume) || stale_is_in_log(&volume->stale) ||
 	    (volume->conf->regions > 0 && ((folded && !MUTANT(V18_READ)) || cluster_is_joiner(view, view->self))) ||
 	    ((has_bits || volume->log_lost) && volume->conf->logs > 0)) {
 		volume_read_maps(volume, resume_is_full(view, volume), ctx);
@@ -326,10 +332,10 @@ static void resume_release(struct cluster *cluster, struct volume *volume, void 
 	volume_release(volume, VIO_HOLD_CLUSTER);
 }
 
-/* Volumes that were loaded while the others' maps were read. */
+/* Volumes that were loaded or changed while the others' maps were read. */
 static void resume_late_volume(struct cluster *cluster, struct volume *volume, void *ctx)
 {
-	if (!volume->maps_ready && !volume->reading && !volume->leaving) {
+	if (volume_awaits_maps(volume) && !volume->reading && !volume->leaving) {
 		volume_read_maps(volume, resume_is_full(cluster->view, volume), ctx);
 	}
 }

@@ -206,9 +206,8 @@ static void judge_unstartable(struct judge *judge, const struct json_object *vol
 		return;
 	}
 	remedy(judge,
-	       "Choose the plex with the newest data (see vxmend(8)), then: vxmend -g %s fix clean "
-	       "PLEX; "
-	       "vxrecover -g %s -s %s",
+	       "Choose the plex with the newest data (see vxmend(8)), which gives up any writes "
+	       "that it lacks, then: vxmend -g %s fix clean PLEX; vxrecover -g %s -s %s",
 	       group, group, name);
 }
 
