@@ -19,6 +19,7 @@
 #include "tests/lifesim/relayouts.h"
 #include "tests/lifesim/sites.h"
 #include "tests/lifesim/tally.h"
+#include "tests/lifesim/write_cache.h"
 #include "vxconfigd/format/history.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -118,7 +119,11 @@ bool model_stamps_are_equal(uint32_t first, uint32_t second)
 void model_flush(struct model_volume *volume, uint64_t began_us)
 {
 	for (struct model_block *at = volume->block; at < volume->block + volume->blocks; at++) {
-		at->cached_us = at->cached_us < began_us ? 0 : at->cached_us;
+		/* V191: only the writer learns that a disk has lost its write. */
+		if (at->cached_us < began_us &&
+		    (at->writer == world.running->host || !write_cache_was_lost())) {
+			at->cached_us = 0;
+		}
 	}
 }
 

@@ -401,8 +401,20 @@ static bool any_host_is_up(void)
 	return host_any(FOR_CHOICES) != NULL;
 }
 
+/* No advice can switch a host off that should be running. */
+static void fencer_repair_if_needed(void)
+{
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		while (world.host[i].up && fencer_is_pending(&world.host[i]) &&
+		       fencer_is_broken()) {
+			fencer_set_broken(false);
+		}
+	}
+}
+
 static bool services_are_back(void)
 {
+	fencer_repair_if_needed();
 	const uint64_t began_us = world.now_us;
 	const char *where = NULL;
 
@@ -519,13 +531,7 @@ void verdicts_play_recover(const struct step *step)
 	if (!data_are_left()) {
 		return;
 	}
-	/* No advice can switch a host off that should be running. */
-	for (unsigned int i = 0; i < world.host_count; i++) {
-		while (world.host[i].up && fencer_is_pending(&world.host[i]) &&
-		       fencer_is_broken()) {
-			fencer_set_broken(false);
-		}
-	}
+	fencer_repair_if_needed();
 	if (!is_served && any_host_is_up()) {
 		advice_lead(services_are_back, "the service");
 	}
