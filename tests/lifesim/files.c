@@ -1,115 +1,151 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Keeps the files of a run while a branch changes them. */
+/*
+ * Keeps the files of a run while a branch changes them. The daemons have some of them open, so a
+ * second link keeps each inode, and the old content goes back into that one.
+ */
 #include "tests/lifesim/files.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <ftw.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/proto.h"
 #include "tests/lifesim/world.h"
+
+#define LINKS "/.kept"
+#define PID_MAX (1 << 22)
 
 struct kept_file {
 	const char *path;
 	struct stat status;
 	void *bytes;
-	bool is_unchanged;
+	bool is_there, is_unchanged;
 };
 
 static struct kept_file **files;
 static size_t file_count;
 
-/* The clock of a file system can be too coarse to show that a branch has written a file. */
-static bool file_age(struct kept_file *file)
+static void must(bool has_succeeded)
 {
-	static const struct timespec long_ago[2] = { { .tv_sec = 1 }, { .tv_sec = 1 } };
+	if (!has_succeeded) {
+		abort();
+	}
+}
 
-	return utimensat(AT_FDCWD, file->path, long_ago, AT_SYMLINK_NOFOLLOW) == 0 &&
-	       lstat(file->path, &file->status) == 0;
+static const char *link_path(const struct kept_file *file)
+{
+	static char path[PATH_MAX];
+
+	snprintf(path, sizeof(path), "%s" LINKS "/%ju", world.dir, (uintmax_t)file->status.st_ino);
+	return path;
+}
+
+static void file_set_time(struct kept_file *file, time_t seconds)
+{
+	const struct timespec times[2] = { { .tv_sec = seconds }, { .tv_sec = seconds } };
+
+	must(utimensat(AT_FDCWD, file->path, times, 0) == 0 &&
+	     stat(file->path, &file->status) == 0);
 }
 
 static int file_keep(const char *path, const struct stat *status, int type, struct FTW *walk)
 {
+	if (strcmp(path + walk->base - 1, LINKS) == 0) {
+		return FTW_SKIP_SUBTREE;
+	}
+
 	struct kept_file *file = world_alloc(sizeof(*file));
 
-	(void)walk;
 	*file = (struct kept_file){ .path = proto_string(path), .status = *status };
 	PROTO_ADD(files, file_count, file);
-	if (type == FTW_F && status->st_mtim.tv_sec != 1 && !file_age(file)) {
-		abort();
+	if (type == FTW_D) {
+		return FTW_CONTINUE;
+	}
+	must(link(path, link_path(file)) == 0 || errno == EEXIST);
+	/*
+	 * The clock can be too coarse to show a write, so a file that was written gets an old time.
+	 * That differs for each process, because those above it must see the change too.
+	 */
+	if (S_ISREG(status->st_mode) && status->st_mtim.tv_sec > PID_MAX) {
+		file_set_time(file, getpid());
 	}
 	/* The file of a disk has no content. */
-	if (type != FTW_F || status->st_blocks == 0 || status->st_size == 0) {
-		return 0;
-	}
+	if (S_ISREG(status->st_mode) && status->st_blocks > 0 && status->st_size > 0) {
+		FILE *in = fopen(path, "re");
 
-	FILE *in = fopen(path, "re");
-
-	file->bytes = world_alloc(status->st_size);
-	if (in == NULL || fread(file->bytes, status->st_size, 1, in) != 1) {
-		abort();
+		file->bytes = world_alloc(status->st_size);
+		must(in != NULL && fread(file->bytes, status->st_size, 1, in) == 1 &&
+		     fclose(in) == 0);
 	}
-	return fclose(in);
+	return FTW_CONTINUE;
 }
 
 void files_keep(void)
 {
+	char links[PATH_MAX];
+
+	snprintf(links, sizeof(links), "%s" LINKS, world.dir);
+	must(mkdir(links, 0700) == 0 || errno == EEXIST);
 	file_count = 0;
 	files = NULL;
-	if (nftw(world.dir, file_keep, 16, FTW_PHYS) != 0) {
-		abort();
-	}
+	must(nftw(world.dir, file_keep, 16, FTW_PHYS | FTW_ACTIONRETVAL) == 0);
 }
 
 static int file_compare(const char *path, const struct stat *status, int type, struct FTW *walk)
 {
 	(void)walk;
+	if (strncmp(path + strlen(world.dir), LINKS, strlen(LINKS)) == 0) {
+		return 0;
+	}
 	for (size_t i = 0; i < file_count; i++) {
-		const struct stat *old = &files[i]->status;
+		struct kept_file *file = files[i];
+		const struct stat *old = &file->status;
 
-		if (strcmp(files[i]->path, path) == 0 &&
-		    (type != FTW_F ||
-		     (old->st_ino == status->st_ino && old->st_size == status->st_size &&
-		      old->st_blocks == status->st_blocks &&
-		      memcmp(&old->st_mtim, &status->st_mtim, sizeof(old->st_mtim)) == 0))) {
-			files[i]->is_unchanged = true;
+		if (strcmp(file->path, path) == 0 &&
+		    (type == FTW_DP || old->st_ino == status->st_ino)) {
+			file->is_there = true;
+			file->is_unchanged = old->st_size == status->st_size &&
+					     old->st_blocks == status->st_blocks &&
+					     old->st_mtim.tv_sec == status->st_mtim.tv_sec;
 			return 0;
 		}
 	}
 	return remove(path);
 }
 
-static bool file_put_back(struct kept_file *file)
+static void content_put_back(struct kept_file *file)
 {
-	if (S_ISDIR(file->status.st_mode)) {
-		return mkdir(file->path, 0700) == 0;
-	}
+	const struct stat *old = &file->status;
+	const int fd = open(file->path, O_WRONLY | O_TRUNC | O_CLOEXEC);
 
-	FILE *out = fopen(file->path, "we");
-	const size_t size = file->bytes != NULL ? file->status.st_size : 0;
-
-	if (out == NULL || fwrite(file->bytes ?: "", 1, size, out) != size) {
-		abort();
-	}
+	must(fd >= 0 && ftruncate(fd, old->st_size) == 0);
+	must(file->bytes == NULL || write(fd, file->bytes, old->st_size) == old->st_size);
 	/* A daemon does less for a file whose space it has reserved before. */
-	if (file->status.st_blocks > 0 && fallocate(fileno(out), FALLOC_FL_KEEP_SIZE, 0,
-						    file->status.st_blocks * S_BLKSIZE) != 0) {
-		abort();
-	}
-	return fclose(out) == 0 && file_age(file);
+	must(old->st_blocks == 0 ||
+	     fallocate(fd, FALLOC_FL_KEEP_SIZE, 0, old->st_blocks * S_BLKSIZE) == 0);
+	close(fd);
+	file_set_time(file, old->st_mtim.tv_sec);
 }
 
 void files_put_back(void)
 {
-	bool is_done = nftw(world.dir, file_compare, 16, FTW_DEPTH | FTW_PHYS) == 0;
-
+	must(nftw(world.dir, file_compare, 16, FTW_DEPTH | FTW_PHYS) == 0);
 	for (size_t i = 0; i < file_count; i++) {
-		is_done &= files[i]->is_unchanged || file_put_back(files[i]);
-		files[i]->is_unchanged = false;
-	}
-	if (!is_done) {
-		abort();
+		struct kept_file *file = files[i];
+
+		if (!file->is_there) {
+			must(S_ISDIR(file->status.st_mode)
+				     ? mkdir(file->path, 0700) == 0
+				     : link(link_path(file), file->path) == 0);
+		}
+		if (S_ISREG(file->status.st_mode) && !file->is_unchanged) {
+			content_put_back(file);
+		}
+		file->is_there = file->is_unchanged = false;
 	}
 }
