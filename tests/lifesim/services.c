@@ -285,6 +285,16 @@ void services_stop(void)
 	}
 }
 
+static unsigned int hosts_in_cluster(void)
+{
+	unsigned int count = 0;
+
+	for (unsigned int i = 0; i < world.host_count; i++) {
+		count += !world.host[i].is_removed;
+	}
+	return count;
+}
+
 void services_play_given(const struct step *step)
 {
 	const uint64_t hosts = step_hosts(step);
@@ -299,7 +309,7 @@ void services_play_given(const struct step *step)
 						    (!host->stays_out && host_is_member(host)));
 		}
 	}
-	if (!holds) {
+	if (!holds || (step->state == STATE_CONNECTED && hosts_in_cluster() < 2)) {
 		world_trace("the story ends, because its next trouble cannot happen");
 		run_end(true);
 	}
