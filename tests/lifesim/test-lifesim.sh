@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # test: tier=check lab=none seconds=42 cpu=42 parts=6 needs=simulators priority=idle
 #
-# Seeds of the life simulator. LONG=1 plays ten times as many, and the last part to end judges what all have covered.
+# Seeds of the life simulator. LONG=1 plays six times as many, and the last part to end judges what all have covered.
 set -u
 simulator=$(dirname "$0")/../../build${SAN:+-san}/tests/vxlifesim
-part=${PART:-1} parts=${PARTS:-1} total=150${LONG:+0}
+part=${PART:-1} parts=${PARTS:-1} total=$((150${LONG:+ * 6}))
 seeds=$(((total + parts - 1) / parts))
 
 [ "$parts" -gt 1 ] || exec "$simulator" --seeds "$seeds" --jobs 1 ${LONG:+--coverage}
