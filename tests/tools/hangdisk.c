@@ -30,10 +30,10 @@
 #include <unistd.h>
 
 #include "base/limits.h"
-#include "vxconfigd/format/heartbeat.h"
 #include "base/device/udid.h"
 
 #define IO_MAX (1024 * 1024)
+#define HEARTBEAT_END (UINT64_C(8) * VX_BLOCK) /* docs/design/DISK-FORMAT.md */
 #define FOREVER 1000000 /* seconds: who asks for size and kind need not ask us */
 
 static volatile sig_atomic_t stop_at_write, conflict; /* stop_at_write: the signal, or 0 */
@@ -128,8 +128,7 @@ static void serve_write(struct server *server, uint64_t unique, const struct fus
 		return;
 	}
 	if (stop_at_write == SIGUSR1 ||
-	    (stop_at_write == SIGALRM &&
-	     in->offset >= (uint64_t)(HEARTBEAT_BLOCK + HEARTBEAT_BLOCKS) * VX_BLOCK) ||
+	    (stop_at_write == SIGALRM && in->offset >= HEARTBEAT_END) ||
 	    (stop_at_write == SIGHUP && in->offset >= (uint64_t)VX_PRIV_LEN * VX_SECTOR)) {
 		stop_at_write = 0;
 		raise(SIGSTOP);
