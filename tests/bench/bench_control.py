@@ -132,7 +132,7 @@ def measure_reconfigurations(lab, folder, rounds, prepare=None):
 
 def write_everywhere(lab):
     """The victim writes to each volume, so that its dirty maps are worth folding."""
-    lab.run(bench_lab.VICTIM, "sh", "-c", f"for device in /dev/vx/dsk/{GROUP}/u*; do "
+    lab.run(bench_lab.VICTIM, "sh", "-c", f"for device in /dev/vx/rdsk/{GROUP}/u*; do "
             "dd if=/dev/zero of=$device bs=4k count=1 oflag=dsync conv=notrunc status=none || exit 1; done")
 
 

@@ -96,7 +96,7 @@ def snapshot_pause_ms(lab):
 
 def measure_snapshot(lab, chance):
     """Half of the changes go to the volume, and half to its snapshot."""
-    snapshot = f"/dev/vx/dsk/{GROUP}/{SNAPSHOT}"
+    snapshot = f"/dev/vx/rdsk/{GROUP}/{SNAPSHOT}"
     figures = {"snapstart": timed_copy_ms(lab, f"vxassist -g {GROUP} -b snapstart {VOLUME} d3")}
     wait_idle(lab)
     figures["usual pause"], figures["pause"] = snapshot_pause_ms(lab)

@@ -25,7 +25,7 @@ TRANSACTIONS = sized(20, 2)
 DETACHES = sized(5, 1)
 DEATHS = 3
 PINGS = sized(1000, 10)
-DEVICE = f"/dev/vx/dsk/{GROUP}/{VOLUME}"
+DEVICE = f"/dev/vx/rdsk/{GROUP}/{VOLUME}"
 VOLUME_MIB = sized(100, 8)
 BLOCKS = (VOLUME_MIB << 20) // 2 // 4096
 
@@ -217,7 +217,7 @@ def measure_used(lab, folder):
     took = []
     for number in range(DETACHES):
         volume = f"used{number}"
-        device = f"/dev/vx/dsk/{GROUP}/{volume}"
+        device = f"/dev/vx/rdsk/{GROUP}/{volume}"
         lab.run("a", "vxassist", "-g", GROUP, "make", volume, "8m", "layout=mirror", "nmirror=2")
         lab.wait(f"{volume} is there", 60, lambda: lab.run("b", "sh", "-c", f"stat -c %s {device}", check=False).strip()
                  == str(8 << 20))

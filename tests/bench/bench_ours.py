@@ -71,7 +71,7 @@ class Iod:
     def reach(self, front):
         """Where fio finds the volume: arguments of Server."""
         if front == "fuse":
-            return {"path": os.path.join(self.env["VXHA_DEVICE_DIR"], "dsk", self.group, VOLUME)}
+            return {"path": os.path.join(self.env["VXHA_DEVICE_DIR"], "rdsk", self.group, VOLUME)}
         socket = os.path.join(self.env["VXHA_RUN_DIR"], "nbd.sock")
         return {"uri": f"nbd+unix:///{self.group}/{VOLUME}?socket={socket}"}
 
