@@ -93,3 +93,33 @@ check "a pattern without a match is refused with a SAN" said san 'No device'
 check "... and on the host of a local disk" said server 'No device'
 check "... but not on a node without disks" output_has '^diskless .*failed=0' cat "$WORK/said"
 check "the removal of a volume with resources is refused" said remover 'resources use it: db-fs'
+
+echo "# the token: n1 has the given corosync.conf, and n2 is in no cluster"
+printf '#!/bin/sh\necho %s\n' "'"'[{"ifname": "eth0", "addr_info": [{"local": "192.0.2.1"}, {"local": "192.0.2.2"}]}]'"'" >"$WORK/bin/ip"
+chmod +x "$WORK/bin/ip"
+cat >"$WORK/token.yml" <<END
+- hosts: vxha
+  gather_facts: false
+  connection: local
+  environment: {PATH: "$WORK/bin:$PATH"}
+  module_defaults: {vxha.cluster.corosync_info: {path: "$WORK/{{ inventory_hostname }}.conf", cib_path: $WORK/cib.xml}}
+  vars: {ansible_python_interpreter: /usr/bin/python3, ansible_remote_tmp: $WORK/tmp}
+  tasks:
+    - include_role: {name: vxha.cluster.corosync, tasks_from: validate, public: true}
+    - template: {src: $COLLECTION/roles/corosync/templates/corosync.conf.j2, dest: $WORK/new.conf}
+      when: inventory_hostname == "n2"
+END
+
+forms_with() {	# forms_with VARIABLES: succeeds if the role would give n2 the file new.conf
+	rm -f "$WORK/new.conf"
+	echo "{vxha: {vars: {$1}, hosts: {n1: {vxha_node_address: 192.0.2.1}, n2: {vxha_node_address: 192.0.2.2}}}}" >"$WORK/inventory.yml"
+	play "$WORK/token.yml" "$WORK/inventory.yml" && ! grep 'failed=[1-9]' "$WORK/said" && [ -e "$WORK/new.conf" ]
+}
+
+check "a new cluster is formed without the variable" forms_with ''
+check "... and has Corosync's default" not grep token "$WORK/new.conf"
+sed 's/^\tcrypto_hash.*/&\n\ttoken: 10000/' "$WORK/new.conf" >"$WORK/n1.conf"
+check "a node is installed again in a cluster that release 0.5.0 has formed" forms_with ''
+check "... and gets the same file, with the token of 10 s" cmp "$WORK/n1.conf" "$WORK/new.conf"
+check "another token is refused there" not forms_with 'vxha_token_ms: 5000'
+check "... because it would change the cluster" said n1 'another corosync.conf'

@@ -23,9 +23,9 @@ FOR_EMULATION=(
 	'rm -f /etc/init.d/*' # each costs "systemctl enable" further reloads of systemd, and all have units
 )
 
-# Prints "PROMPT COMMAND" for each command that the page has for the nodes.
+# Prints "PROMPT COMMAND" for each command that the page has for the nodes, with the token that it advises for virtual machines.
 page_commands() {
-	sed -nE 's/^    (all|n[1-3])# /\1 /p' "$PAGE"
+	sed -nE -e "/ pcs cluster setup /s/ --enable/ totem token=$VM_TOKEN&/" -e 's/^    (all|n[1-3])# /\1 /p' "$PAGE"
 }
 
 # page_output COMMAND: the lines that the page shows below the command.

@@ -83,7 +83,9 @@ configure_corosync() {
 		}
 	}"
 	{
-		printf 'totem {\n\tversion: 2\n\tcluster_name: lab\n\ttransport: knet\n\ttoken: %s\n}\n' "$VM_TOKEN"
+		printf 'totem {\n\tversion: 2\n\tcluster_name: lab\n\ttransport: knet\n'
+		[ "$VM_TOKEN" = default ] || printf '\ttoken: %s\n' "$VM_TOKEN"
+		echo '}'
 		printf 'quorum {\n\tprovider: corosync_votequorum\n\t%s\n}\n' "$quorum"
 		printf 'logging {\n\tto_syslog: yes\n}\nnodelist {\n'
 		for node in $NODES; do

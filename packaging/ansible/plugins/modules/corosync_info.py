@@ -52,6 +52,10 @@ sum:
   description: The SHA-1 of corosync.conf. It is empty on a node that is in no cluster, and C(none) if only the file is missing.
   returned: success
   type: str
+token_ms:
+  description: The token time-out in corosync.conf. It is 0 if the file has none, and on a node that is in no cluster.
+  returned: success
+  type: int
 systemd:
   description: Whether systemd runs, which a container may lack.
   returned: success
@@ -76,6 +80,11 @@ def cluster_sum(conf: bytes | None, cib: bytes | None) -> str:
         return "none" if has_resources else ""
     is_debians = all(re.search(line, conf, re.MULTILINE) for line in (rb"cluster_name: debian$", rb"ring0_addr: 127\.0\.0\.1$"))
     return "" if is_debians and not has_resources else hashlib.sha1(conf).hexdigest()
+
+
+def token_of(conf: bytes | None) -> int:
+    found = re.search(rb"^\s*token\s*:\s*(\d+)", conf or b"", re.MULTILINE)
+    return int(found[1]) if found else 0
 
 
 def check_new_links(session: Session, nodes: list[dict[str, Any]], own: dict[str, Any]) -> None:
@@ -132,7 +141,8 @@ def main() -> None:
         check_new_links(session, nodes, own)
     elif conf is not None:
         check_present_links(session, conf.decode(errors="replace"), own)
-    module.exit_json(changed=False, sum=checksum, systemd=os.path.exists("/run/systemd/system"))
+    module.exit_json(changed=False, sum=checksum, token_ms=token_of(conf) if checksum else 0,
+                     systemd=os.path.exists("/run/systemd/system"))
 
 
 if __name__ == "__main__":

@@ -8,7 +8,7 @@ argument_specs:
         description: The name of a new cluster.
         type: str
       vxha_token_ms:
-        description: Corosync's token time-out in a new cluster.
+        description: Corosync's token time-out in a new cluster. Without it, the cluster gets Corosync's default.
         type: int
       vxha_node_name:
         description: The host name of the node.

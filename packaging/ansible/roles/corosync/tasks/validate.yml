@@ -22,7 +22,7 @@
 
 - name: Tell the others whether the node is in a cluster
   ansible.builtin.set_fact:
-    vxha_node: "{{ vxha_node | combine({'sum': vxha_corosync.sum}) }}"
+    vxha_node: "{{ vxha_node | combine({'sum': vxha_corosync.sum, 'token_ms': vxha_corosync.token_ms}) }}"
 
 - name: Check that the nodes can form a cluster
   when: vxha_nodes | selectattr("sum", "==", "") | list | length > 0
