@@ -523,6 +523,8 @@
 	X(V94_WARNING, "a volume does not join its snapshot on a disk unsaid") \
 	X(V95_FINISH, "the master finishes a refresh or a restore") \
 	X(D56_LEASES, "a host that has seen a fork takes no lease on the old side") \
+	X(R29_SOON, "a vxclustd with real-time priority is killed soon after it hangs") \
+	X(R29_PRIORITY, "a vxclustd without that priority gets more time") \
 	X(V117_SECTOR, "a bad sector in the change maps does not block a new log") \
 	X(V11_NO_LOG, "a volume without a log reports a failed flush until its plex is detached") \
 	X(V14_SECTOR, "a start rewrites an unreadable block of the only log plex") \

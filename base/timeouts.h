@@ -27,7 +27,7 @@
  *     +0.1 s Pacemaker's fencer tells of it: all I/O stops, copies are read and claimed, NEWVIEW
  *     +0.1 s steps 3 to 6, I/O resumes
  *
- * A vxclustd hangs at 0 while its Corosync runs. Its vxiod kills it after VX_SAFETY_MS + S (R29),
+ * A vxclustd hangs at 0 while its Corosync runs. Its vxiod kills it after VX_SAFETY_MS + S, or VX_SAFETY_MIN_MS (R29),
  * without the quorum device's part of S, in which Corosync answers its clients. A
  * reconfiguration before then cannot go on without its HELLO; its vxiod writes on in the view that it has, and that is
  * safe: no other view can be made without its HELLO or a proof of its fencing.
@@ -97,9 +97,11 @@
 #define VX_CIB_LOAD_MS 2000	/* the whole configuration; after that Pacemaker's saved copy counts */
 #define VX_CIB_WATCH_MS 2000	/* the fencing helper looks whether that copy has changed */
 #define VX_COVERAGE_MS 13000	/* vxclustadm coverage: above VX_DISK_ANSWER_MS, below VX_VOTE_MS */
-#define VX_SAFETY_MS 20000	/* + S: vxiod kills a vxclustd that has not answered for so long (R29) */
-#define VX_SAFETY_TICK_MS 5000	/* ... between two signs of life of vxiod, and of vxconfigd (R56) */
-#define VX_WATCH_TICK_MS 1000
+#define VX_SAFETY_MS 2000	/* + S: vxiod kills a vxclustd that has not answered for so long (R29), */
+#define VX_SAFETY_MIN_MS 10000	/* ... but no sooner than this */
+#define VX_SAFETY_SLOW_MS 20000 /* + S: the same if the kernel may be holding that vxclustd up */
+#define VX_SAFETY_TICK_MS 5000	/* between two signs of life of vxconfigd (R56) */
+#define VX_WATCH_TICK_MS 1000	/* R29 and R56 count these ticks; vxiod shows its life with each */
 #define VX_IOD_SILENT_MS 20000	   /* R56: vxclustd kills a vxiod that has sent nothing for so long, */
 #define VX_CONFIGD_SILENT_MS 40000 /* ... and a vxconfigd */
 #define VX_MEMBER_PROBE_MS 1000 /* R40: the least time between two rounds of probes through Corosync */
@@ -267,6 +269,7 @@
 #define VX_ORDER(shorter, longer, why) _Static_assert((shorter) < (longer), why)
 
 VX_ORDER(3 * VX_BUSY_MS, VX_MUTE_MS, "one late message is no silence");
+VX_ORDER(VX_SAFETY_MIN_MS, VX_SAFETY_SLOW_MS, "a vxclustd that is held up gets more time");
 VX_ORDER(3 * VX_SAFETY_TICK_MS, VX_IOD_SILENT_MS, "one late sign of life is no hang");
 VX_ORDER(VX_IOD_SILENT_MS, VX_STEP_STALL_MS, "a hung vxiod is ended before its node is fenced for it");
 VX_ORDER(VX_STEP_PROGRESS_MS, VX_CONFIGD_HANG_MS, "a vxconfigd that works does not count as hung");

@@ -283,6 +283,29 @@ int daemon_realtime(void)
 	return sched_setscheduler(0, SCHED_RR | SCHED_RESET_ON_FORK, &param) == 0 ? 0 : -errno;
 }
 
+bool daemon_may_be_held_up(pid_t pid)
+{
+	const int policy = pid > 0 ? sched_getscheduler(pid) & ~SCHED_RESET_ON_FORK : SCHED_OTHER;
+	char path[32], text[64] = "";
+
+	if (policy != SCHED_RR && policy != SCHED_FIFO) {
+		return true;
+	}
+	snprintf(path, sizeof(path), "/proc/%d/stat", (int)pid);
+
+	const int fd = open(path, O_RDONLY | O_CLOEXEC);
+
+	if (fd < 0) {
+		return true;
+	}
+
+	/* The line begins with "PID (NAME) STATE". */
+	const char *name_end = read(fd, text, sizeof(text) - 1) > 0 ? strrchr(text, ')') : NULL;
+
+	close(fd);
+	return name_end == NULL || strncmp(name_end, ") D", 3) == 0;
+}
+
 void daemon_keep_alive(void)
 {
 	sd_notify(0, "WATCHDOG=1");

@@ -39,6 +39,11 @@ int daemon_told(const char *name);
 int daemon_lock_memory(void);
 /* SCHED_RR at the lowest real-time priority. -EPERM where it is not allowed. */
 int daemon_realtime(void);
+/*
+ * Returns false only if the main thread of the process has real-time priority, and is not in an
+ * uninterruptible sleep, as it is while it waits for a disk or for the start of a program.
+ */
+bool daemon_may_be_held_up(pid_t pid);
 /* Keep-alive of systemd's watchdog; nothing without systemd. */
 void daemon_keep_alive(void);
 

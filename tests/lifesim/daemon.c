@@ -132,7 +132,18 @@ int daemon_lock_memory(void)
 
 int daemon_realtime(void)
 {
+	world.running->is_realtime = true;
 	return 0;
+}
+
+bool daemon_may_be_held_up(pid_t pid)
+{
+	const struct process *process = LIST_FIRST(&world.processes);
+
+	while (process != NULL && process->pid != pid) {
+		process = LIST_NEXT(process, link);
+	}
+	return process == NULL || !process->is_realtime;
 }
 
 void daemon_keep_alive(void)

@@ -60,7 +60,7 @@ const struct trouble troubles[] = {
 	{ "kill-vxclustd",  ON_HOST, 0,           20, "",       KILL(vxclustd), NULL },
 	{ "hang-vxconfigd", ON_HOST, 0,           20, "daemon", HANG(vxconfigd), HEAL(daemon, "hosts=$H") },
 	{ "hang-vxiod",     ON_HOST, 0,           20, "daemon", HANG(vxiod), HEAL(daemon, "hosts=$H") },
-	{ "hang-vxclustd",  ON_HOST, 0,           40, "daemon", HANG(vxclustd), HEAL(daemon, "hosts=$H") },
+	{ "hang-vxclustd",  ON_HOST, 0,           20, "daemon", HANG(vxclustd), HEAL(daemon, "hosts=$H") },
 	{ "pause",          ON_HOST, HAS_PEERS,   20, "ring",   UP "given connected all\nbreak-fencer\npause $H\n", "wake $H\nreunite\nrepair-fencer\n" },
 	{ "ring-cut",       ON_HOST, HAS_PEERS,   10, "ring",   UP "given connected all\nisolate $H\nsleep 6s\n", NULL },
 	{ "ring-cut-long",  ON_HOST, HAS_PEERS,   20, "ring",   UP "given connected all\nbreak-fencer\nisolate $H\n", "reunite\nrepair-fencer\n" },

@@ -49,7 +49,7 @@ struct process {
 	struct host *host;
 	const char *name;
 	pid_t pid;
-	bool alive, is_daemon;
+	bool alive, is_daemon, is_realtime;
 	uint64_t hangs_since_us; /* It does not run, but its host does; 0: it runs. */
 	int status;		 /* once it has ended: its exit code, or minus the signal */
 	uint64_t began_us, ended_us;

@@ -15,6 +15,7 @@ struct safety_timer {
 	struct cluster *cluster;
 	struct loop_timer tick;
 	uint32_t silent_ms;
+	bool is_held_up; /* In this silence, vxclustd may have waited for a CPU or a disk. */
 };
 
 void safety_timer_start(struct safety_timer *timer, struct loop *loop, struct cluster *cluster);

@@ -321,3 +321,42 @@ START_TEST(the_caller_learns_that_a_rival_took_the_lock_during_the_fork)
 	daemon_end(rival);
 }
 END_TEST
+
+static int wait_in_vfork(void *unused)
+{
+	(void)unused;
+	prctl(PR_SET_PDEATHSIG, SIGKILL);
+	return pause();
+}
+
+/* R29: on request the child waits as it would for the start of a program from a hanging disk. */
+START_TEST(only_a_realtime_process_that_the_kernel_does_not_hold_is_prompt)
+{
+	static _Alignas(16) char stack[1 << 16];
+	const struct sched_param lowest = { .sched_priority = 1 };
+	int request[2];
+	char byte = 0;
+
+	ck_assert_int_eq(pipe(request), 0);
+
+	const pid_t child = fork();
+
+	if (child == 0) {
+		prctl(PR_SET_PDEATHSIG, SIGKILL);
+		_exit(read(request[0], &byte, 1) != 1 ||
+		      clone(wait_in_vfork, stack + sizeof(stack), CLONE_VFORK, NULL) < 0);
+	}
+	ck_assert(daemon_may_be_held_up(0) && daemon_may_be_held_up(child));
+	if (sched_setscheduler(child, SCHED_RR | SCHED_RESET_ON_FORK, &lowest) == 0) {
+		while (daemon_may_be_held_up(child)) {
+			usleep(1000);
+		}
+		ck_assert_int_eq(write(request[1], &byte, 1), 1);
+		while (!daemon_may_be_held_up(child)) {
+			usleep(1000);
+		}
+	}
+	ck_assert_int_eq(kill(child, SIGKILL), 0);
+	ck_assert_int_eq(waitpid(child, NULL, 0), child);
+}
+END_TEST
