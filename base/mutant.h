@@ -222,6 +222,7 @@
 	X(V32_LIVE, "a new log has what the others have") \
 	X(V32_FLUSH, "plexes that have had no log are flushed before one comes") \
 	X(V33_NEW, "new space is dirty") \
+	X(V33_DIRTY, "a log with change maps keeps what is dirty when it gets other regions") \
 	X(V33_DONE, "a resync that ended was of the volume as long as it is") \
 	X(V35_CLEAN, "a volume that becomes CLEAN is flushed") \
 	X(V36_LOAD, "a suspension waits for an earlier change") \
@@ -525,6 +526,10 @@
 	X(D56_LEASES, "a host that has seen a fork takes no lease on the old side") \
 	X(R29_SOON, "a vxclustd with real-time priority is killed soon after it hangs") \
 	X(R29_PRIORITY, "a vxclustd without that priority gets more time") \
+	X(V143_CLEAR, "a cache that grows has no marks to recover") \
+	X(V33_HEAD, "a resize rewrites the maps of a log in one transfer") \
+	X(V33_UNSAVED, "such a log keeps what the change maps lack") \
+	X(V143_SAVE, "a cache that grows does not wait until its maps are saved") \
 	X(V117_SECTOR, "a bad sector in the change maps does not block a new log") \
 	X(V11_NO_LOG, "a volume without a log reports a failed flush until its plex is detached") \
 	X(V14_SECTOR, "a start rewrites an unreadable block of the only log plex") \

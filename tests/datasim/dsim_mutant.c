@@ -31,6 +31,7 @@ static uint32_t mutant_kinds(enum mutant mutant)
 	case MUTANT_V8_STOPPED:
 		return BIT(FAULT_STOP_VOLUME) | BIT(FAULT_PAUSE);
 	case MUTANT_V10_STUCK:
+	case MUTANT_V33_DIRTY:
 	case MUTANT_V33_NEW:
 		return BIT(FAULT_GROW) | BIT(FAULT_DISK_WRITES) | BIT(FAULT_CRASH_ALL);
 	case MUTANT_V10_READ:

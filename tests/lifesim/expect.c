@@ -162,8 +162,9 @@ static bool io_probe(const struct step *step, struct host *host)
 	if (process != NULL && step->result == RESULT_WAITS) {
 		PROTO_ADD(waiting, waiting_count, process);
 	} else if (process != NULL) {
-		process_wait(process,
-			     step->result == RESULT_ANY ? FOREVER : LIMIT_US + step->within_us);
+		process_wait(process, step->result == RESULT_ANY
+					      ? FOREVER
+					      : step->longest_us ?: LIMIT_US + step->within_us);
 	}
 	return result_fits(step, host, process);
 }

@@ -71,7 +71,7 @@ struct step {
 	uint64_t hosts, peers, disks, purpose; /* bit masks */
 	uint64_t kind;			       /* FAULT_KIND_COUNT if not given */
 	uint64_t for_us;		       /* FOREVER if not given */
-	uint64_t after_us, within_us, throughout_us, lag_us;
+	uint64_t after_us, within_us, throughout_us, lag_us, longest_us;
 	uint64_t choices, times, first, blocks, offset, status, result, daemon, site, during, way;
 	uint64_t state;
 	const char *command, *volume, *snapshot, *name;

@@ -65,6 +65,7 @@ static const struct key {
 	{ "after", DURATION, AT(after_us), "" },
 	{ "within", DURATION, AT(within_us), "" },
 	{ "throughout", DURATION, AT(throughout_us), "" },
+	{ "longest", DURATION, AT(longest_us), "" },
 	{ "lag", DURATION, AT(lag_us), "" },
 	{ "choices", NUMBER, AT(choices), "" },
 	{ "times", NUMBER, AT(times), "" },

@@ -243,6 +243,7 @@ static void suspension_drained(struct gather *gather)
 	suspension_each(suspension, asked->vol_rid, asked->n_vol_rid, volume_map_wait);
 	suspension_each(suspension, asked->clean_rid, asked->n_clean_rid, suspension_clean);
 	suspension_each(suspension, asked->saved_rid, asked->n_saved_rid, volume_save);
+	suspension_each(suspension, asked->cleared_rid, asked->n_cleared_rid, volume_clear_marks);
 	suspension_each(suspension, asked->closed_rid, asked->n_closed_rid, suspension_close);
 	suspension_each(suspension, asked->logged_rid, asked->n_logged_rid, volume_is_even);
 	suspension_each(suspension, asked->split_rid, asked->n_split_rid, volume_prepare_split);
@@ -344,6 +345,7 @@ void suspend_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 	    request->n_point_rid > request->n_vol_rid ||
 	    request->n_unwritten_rid > request->n_vol_rid ||
 	    request->n_saved_rid > request->n_vol_rid ||
+	    request->n_cleared_rid > request->n_vol_rid ||
 	    request->n_logged_rid > request->n_vol_rid) {
 		control_answer(iod->control, asker, msg->cookie, -VX_E_PROTO,
 			       "transaction id or list of volumes too long");

@@ -128,10 +128,20 @@ static void volume_clean_save(struct lane_call *call)
 	gather_end(&clean->saved, 0, NULL);
 }
 
+static struct volume_clean *volume_clean_new(struct volume *volume, struct gather *gather)
+{
+	struct volume_clean *clean = volume_alloc(sizeof(*clean));
+
+	clean->volume = volume;
+	clean->gather = gather;
+	gather_add(gather);
+	return clean;
+}
+
 static void volume_clean_by(struct volume *volume, void (*run)(struct lane_call *call),
 			    void (*done)(struct lane_call *call), struct gather *gather)
 {
-	struct volume_clean *clean = volume_alloc(sizeof(*clean));
+	struct volume_clean *clean = volume_clean_new(volume, gather);
 
 	if (run == vio_run_clean && volconf_has_maps(volume->conf)) {
 		clean->done = done;
@@ -139,9 +149,6 @@ static void volume_clean_by(struct volume *volume, void (*run)(struct lane_call 
 		volume_busy_begin(volume);
 	}
 	volume_call_init(volume, &clean->clean.call, run, done);
-	clean->volume = volume;
-	clean->gather = gather;
-	gather_add(gather);
 	lane_call_send(&clean->clean.call);
 }
 
@@ -163,6 +170,16 @@ void volume_save(struct volume *volume, struct gather *gather)
 		volume_clean_by(volume, vio_run_clean, volume_saved, gather);
 	} else if (volume->conf->is_fss && volume->conf->logs == 0) { /* V191: it is only flushed. */
 		volume_clean_by(volume, vio_run_clean, volume_saved, gather);
+	}
+}
+
+void volume_clear_marks(struct volume *volume, struct gather *gather)
+{
+	if (volume->conf->logs > 0 && volume->maps_ready && !volume->reading) {
+		struct volume_clean *clean = volume_clean_new(volume, gather);
+
+		volume_call_init(volume, &clean->clean.call, vio_run_clean, volume_saved);
+		lane_call_send(&clean->clean.call);
 	}
 }
 

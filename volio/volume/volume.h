@@ -167,6 +167,8 @@ void volume_await_view(struct volume *volume, bool reads_source);
 void volume_clean(struct volume *volume, struct gather *gather);
 /* V117: the same as far as it goes, so that the change maps lack nothing. This part never fails. */
 void volume_save(struct volume *volume, struct gather *gather);
+/* V143: flushes a suspended volume and clears its marks, which leaves coarse bits. It never fails. */
+void volume_clear_marks(struct volume *volume, struct gather *gather);
 /* Held and drained, without a log: gather's part is -VX_E_AGAIN while writes of this node have left plexes different. */
 void volume_is_even(struct volume *volume, struct gather *gather);
 /*

@@ -46,13 +46,20 @@ static bool volume_begins_fill(const Vx__Config *before, const Vx__Config *after
 	return false;
 }
 
+/* V143: the first writes of its origins wait while a cache is suspended. */
+static bool cache_grows(const Vx__Config *after, const Vx__Vol *was, const Vx__Vol *is)
+{
+	return is != NULL && is->len > was->len && volume_is_cache(volume_whole(after, is)) && !LIFE_MUTANT(V143_SAVE);
+}
+
 /* V117: the master is about to read or rewrite its maps. Whatever is unsaved would count by whole regions. */
 static bool volume_needs_saving(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *was, const Vx__Vol *is)
 {
 	if (is == NULL) {
 		return was->snapshot_of != 0 && volume_has_maps(before, was);
 	}
-	return volume_has_maps(after, is) && (is->maps != was->maps || is->len != was->len || is->restored != was->restored ||
+	return volume_has_maps(after, is) && (is->maps != was->maps || (is->len != was->len && !cache_grows(after, was, is)) ||
+					      is->restored != was->restored ||
 					      is->snapshot_since != was->snapshot_since || volume_begins_fill(before, after, is));
 }
 
@@ -141,6 +148,8 @@ void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSus
 		if (was != NULL && (volume_needs_saving(before, after, was, is) || volume_gives_up_mirror(before, after, was) ||
 				    hands_over || backup_begins(after, was, is))) {
 			PROTO_ADD(suspend->saved_rid, suspend->n_saved_rid, was->rid);
+		} else if (was != NULL && cache_grows(after, was, is) && !LIFE_MUTANT(V143_CLEAR)) {
+			PROTO_ADD(suspend->cleared_rid, suspend->n_cleared_rid, was->rid);
 		}
 		if (was == NULL || is == NULL) {
 			continue;
@@ -182,6 +191,7 @@ void quiesce_needs_for_deport(Vx__IodSuspend *suspend)
 void quiesce_needs_free(Vx__IodSuspend *suspend)
 {
 	free(suspend->clean_rid);
+	free(suspend->cleared_rid);
 	free(suspend->closed_rid);
 	free(suspend->logged_rid);
 	free(suspend->point_rid);
