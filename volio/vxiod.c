@@ -171,7 +171,7 @@ static void iod_choose_back_end(struct iod *iod)
 		ring_destroy(ring);
 	}
 	if (iod->io_uring_error != 0) {
-		log_notice("io_uring cannot be used (%s), so vxiod does its I/O with a pool of threads",
+		log_notice("io_uring cannot be used (%s), so vxiod does its I/O with Linux AIO and a pool of threads",
 			   vx_strerror(iod->io_uring_error));
 	}
 	iod->ring_kind = iod->io_uring_error != 0 || strcmp(name, ring_kind_name(RING_THREADS)) == 0 ? RING_THREADS

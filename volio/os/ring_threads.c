@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * V209: the back end of ring.h without io_uring. A pool of threads makes the calls to disks. The
- * I/O thread makes all others itself, which never block, and waits in epoll for those that cannot
- * go on.
+ * V209: the back end of ring.h without io_uring. Reads and writes of disks go to Linux AIO. A pool
+ * of threads makes those that the kernel refuses there, and the other calls to disks. The I/O
+ * thread makes all others itself, which never block, and waits in epoll for those that cannot go
+ * on.
  *
+ *              +--> AIO --+------------------------------------+
+ *              |          v refused                            |
  *   prepared --+--> the queue of its disk --> the pool --mail--+--> ended --> done()
  *              +--> the queue of its file, until epoll reports-+
  *   timers ----------------------------------------------------+
@@ -22,6 +25,7 @@
 
 #include "base/limits.h"
 #include "base/loop.h"
+#include "volio/os/aio_queue.h"
 #include "volio/os/io_pool.h"
 #include "volio/os/mailbox.h"
 #include "volio/os/pages.h"
@@ -38,7 +42,7 @@ TAILQ_HEAD(entry_list, entry);
 
 struct entry {
 	TAILQ_ENTRY(entry) link;
-	struct entry_list *list; /* NULL: the pool has it */
+	struct entry_list *list; /* NULL: the pool or AIO has it */
 	struct ring_op *op;
 	struct thread_ring *ring;
 	struct ring_call call;
@@ -60,6 +64,7 @@ struct file {
 struct thread_ring {
 	struct ring base;
 	int epoll_fd;
+	struct aio_queue *aio; /* NULL: the kernel has no AIO for this process */
 	struct io_pool *pool;
 	struct mailbox returned; /* from the pool */
 	uint32_t running;	 /* transfers in the pool */
@@ -154,15 +159,48 @@ static void disk_on_returned(struct mail *mail)
 	disk_start_transfers(entry->ring, disk);
 }
 
+/* V96 */
+static bool entry_has_expired(const struct entry *entry)
+{
+	return entry->expires_ms != 0 && clock_ms() >= entry->expires_ms;
+}
+
 /* A thread of the pool calls this. */
 static void disk_run(void *ctx, void *job)
 {
 	struct entry *entry = job;
-	const bool has_expired = entry->expires_ms != 0 && clock_ms() >= entry->expires_ms;
 
-	entry->result = has_expired ? -EAGAIN : ring_call_run(&entry->call);
+	entry->result = entry_has_expired(entry) ? -EAGAIN : ring_call_run(&entry->call);
 	entry->mail.fn = disk_on_returned;
 	mailbox_post(ctx, &entry->mail);
+}
+
+static void disk_give_to_pool(struct entry *entry)
+{
+	struct file *disk = file_of(entry->ring, entry->call.fd);
+
+	entry_move(entry, &disk->transfers);
+	disk_start_transfers(entry->ring, disk);
+}
+
+static void disk_on_aio_done(void *job, int result)
+{
+	if (result == -EAGAIN) {
+		disk_give_to_pool(job);
+	} else {
+		entry_end(job, result);
+	}
+}
+
+static void disk_begin_transfer(struct entry *entry)
+{
+	struct aio_queue *aio = entry->ring->aio;
+
+	entry_move(entry, NULL);
+	if (aio == NULL || entry->op->blocks || entry_has_expired(entry) ||
+	    !aio_queue_add(aio, &entry->call, entry)) {
+		disk_give_to_pool(entry);
+	}
 }
 
 /* ---- sockets and devices ---- */
@@ -240,10 +278,11 @@ static void entry_begin(struct entry *entry)
 	switch (entry->call.kind) {
 	case CALL_PREAD:
 	case CALL_PWRITE:
+		disk_begin_transfer(entry);
+		break;
 	case CALL_FLUSH:
 	case CALL_FALLOCATE:
-		entry_move(entry, &file->transfers);
-		disk_start_transfers(entry->ring, file);
+		disk_give_to_pool(entry);
 		break;
 	case CALL_READ:
 	case CALL_READV:
@@ -264,6 +303,9 @@ static void threads_submit(struct ring *base)
 
 	while (!TAILQ_EMPTY(&ring->prepared)) {
 		entry_begin(TAILQ_FIRST(&ring->prepared));
+	}
+	if (ring->aio != NULL) {
+		aio_queue_submit(ring->aio);
 	}
 	io_pool_wake(ring->pool);
 }
@@ -296,6 +338,8 @@ static int threads_collect(struct thread_ring *ring)
 	for (int i = 0; i < count; i++) {
 		if (event[i].data.fd >= 0) {
 			stream_on_ready(ring, event[i].data.fd);
+		} else if (ring->aio != NULL) {
+			aio_queue_collect(ring->aio);
 		}
 	}
 	mailbox_deliver(&ring->returned);
@@ -459,6 +503,7 @@ static void threads_destroy(struct ring *base)
 {
 	struct thread_ring *ring = (struct thread_ring *)base;
 
+	aio_queue_destroy(ring->aio);
 	io_pool_destroy(ring->pool);
 	if (ring->returned.event_fd >= 0) {
 		mailbox_close(&ring->returned);
@@ -490,6 +535,7 @@ static int threads_open(struct thread_ring *ring)
 	if (ring->entry == NULL || ring->file == NULL) {
 		return -ENOMEM;
 	}
+	(void)aio_queue_create(ring->returned.event_fd, disk_on_aio_done, &ring->aio);
 	return io_pool_create(disk_run, &ring->returned, &ring->pool);
 }
 

@@ -26,6 +26,13 @@ keeps_data() {
 		cmp /var/tmp/data $FILE && cmp -n 8M -i 0:$DATA_OFFSET /var/tmp/data $D1 && cmp -n 8M -i 0:$DATA_OFFSET /var/tmp/data $D2"
 }
 
+# The pool keeps its threads for 10 s, and would need dozens for this load. AIO refuses a write to a page that is cached.
+needs_no_threads() {
+	on blockdev --flushbufs $D1 $D2 && on fio --name=load --filename=$FILE --direct=1 \
+		--ioengine=libaio --bs=4k --rw=randwrite --iodepth=32 &&
+		[ "$(has_pool | tee /dev/stderr | wc -l)" -lt 16 ]
+}
+
 lab_start 1 --disks 2 --size 16
 check "vxha.conf demands io_uring" configure io_uring
 check "where that is refused, vxiod names the ways out" fails_with "io_backend = auto.*kernel.io_uring_disabled.*seccomp" sh_on "$REFUSING vxiod"
@@ -41,6 +48,8 @@ check "both mirrors get what is written" keeps_data
 check "vxha.conf chooses threads" configure threads
 check "vxiod starts" on vxiod
 check "it has the pool" has_pool
+check "a mirror is loaded" load_volume --disk $D1 --disk $D2
+check "its writes go through Linux AIO, and take no threads" needs_no_threads
 check "the check says why" finds kernel.io_uring 'ok.*back end is threads, as set in vxha.conf'
 
 check "vxha.conf leaves the choice to vxiod again" configure auto

@@ -180,14 +180,14 @@ check "a volume is loaded all the same" load_volume --disk /dev/link
 check "its path will hang" lab kill a hangdisk USR1
 put late >/dev/null &
 wait_for 10 "a write is queued" write_is_queued
-unsettled=124	# Without io_uring a thread waits with the write, so the process still exists and --settle refuses.
+unsettled=124	# Without io_uring the exit waits for the write, so the process still exists and --settle refuses.
 vxiod_has_io_uring a || unsettled=1
 check "vxiod is killed" lab kill a vxiod
 check "the name of the disk leads elsewhere" on ln -sf $D2 /dev/link
 wait_for 5 "vxiod is dead" not ctl query
 check_is "--settle does not succeed" $unsettled "$(on timeout 1 vxiod --settle >&2 || echo $?)"
 check "the path works again" lab cont a hangdisk
-[ $unsettled = 124 ] || wait_for 10 "the process ends" not on pgrep -wx vxiod-disk
+[ $unsettled = 124 ] || wait_for 10 "the process ends" not on pgrep -w '^vxiod'
 check "--settle ends" on timeout 10 vxiod --settle
 check "... after the write has landed" disk_has /dev/slow late
 check "the list of a vxiod that took no locks" sh_on "umount /run/vxha && echo $D1 >/run/vxha/vxiod.disks"

@@ -17,6 +17,7 @@
 #include "base/limits.h"
 #include "base/loop.h"
 #include "tests/unit/lib/suite.h"
+#include "volio/os/aio_queue.h"
 #include "volio/os/mailbox.h"
 
 #define HANGING_DISKS (VX_LANE_THREADS / VX_DISK_THREADS + 2)
@@ -347,6 +348,71 @@ START_TEST(a_write_is_not_issued_after_its_lease)
 	begin(&call)->expires_ms = clock_ms() + 60000;
 	ring_write(ring, &call.op, fd, "x", 1, 0, false);
 	ck_assert_int_eq(result_of(&call), 1);
+}
+END_TEST
+
+/* Returns a file with O_DIRECT whose blocks are allocated, so that the kernel takes it for AIO. */
+static int direct_file(const uint8_t *zeroes, size_t length)
+{
+	const int fd = open("/var/tmp", O_TMPFILE | O_RDWR | O_DIRECT, 0600);
+
+	return fd >= 0 && pwrite(fd, zeroes, length, 0) == (ssize_t)length && fsync(fd) == 0 ? fd
+											     : -1;
+}
+
+/* More transfers than AIO takes, mixed with some that it refuses and one with a bad descriptor. */
+START_TEST(aio_and_the_pool_share_a_burst)
+{
+	enum { COUNT = AIO_QUEUE_JOBS_MAX + 200 };
+	static _Alignas(VX_BLOCK) uint8_t sent[COUNT][VX_BLOCK], received[COUNT][VX_BLOCK];
+	static struct call call[COUNT];
+	const int in_memory = memfd_create("disk", 0);
+	const int direct = direct_file(sent[0], sizeof(sent));
+	const int fd[] = { direct >= 0 ? direct : in_memory, direct >= 0 ? direct : in_memory,
+			   in_memory };
+	struct call closed;
+
+	ring_make(RING_THREADS);
+	for (unsigned int i = 0; i < COUNT; i++) {
+		memset(sent[i], (int)(1 + i % 251), VX_BLOCK);
+		ring_write(ring, begin(&call[i]), fd[i % 3], sent[i], VX_BLOCK,
+			   (uint64_t)i * VX_BLOCK, i % 100 == 0);
+		if (i == 10) {
+			ring_read(ring, begin(&closed), 1000, received[0], VX_BLOCK, 0);
+		}
+	}
+	ck_assert_int_eq(result_of(&closed), -EBADF);
+	for (unsigned int i = 0; i < COUNT; i++) {
+		ck_assert_int_eq(result_of(&call[i]), VX_BLOCK);
+	}
+	for (unsigned int i = 0; i < COUNT; i++) {
+		ring_read(ring, begin(&call[i]), fd[i % 3], received[i], VX_BLOCK,
+			  (uint64_t)i * VX_BLOCK);
+	}
+	for (unsigned int i = 0; i < COUNT; i++) {
+		ck_assert_int_eq(result_of(&call[i]), VX_BLOCK);
+	}
+	ck_assert_int_eq(memcmp(sent, received, sizeof(sent)), 0);
+}
+END_TEST
+
+/* V96 */
+START_TEST(aio_gets_no_write_after_its_lease)
+{
+	static _Alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
+	const int direct = direct_file(block, sizeof(block));
+	const int fd = direct >= 0 ? direct : memfd_create("disk", 0);
+	struct call call;
+
+	ring_make(RING_THREADS);
+	ring_write(ring, begin(&call), fd, block, VX_BLOCK, 0, false);
+	ck_assert_int_eq(result_of(&call), VX_BLOCK);
+	block[0] = 1;
+	begin(&call)->expires_ms = clock_ms();
+	ring_write(ring, &call.op, fd, block, VX_BLOCK, 0, false);
+	ck_assert_int_eq(result_of(&call), -EAGAIN);
+	ck_assert_int_eq(pread(fd, block, VX_BLOCK, 0), VX_BLOCK);
+	ck_assert_int_eq(block[0], 0);
 }
 END_TEST
 
