@@ -45,6 +45,7 @@
 
 /* messages */
 #define VX_CPG_MSG_MAX (60 * 1024) /* larger ones make the ring slow (PROTOCOL.md) */
+#define VX_PORT_MSG_MAX (6 << 20)  /* of a message between vxconfigds, in several packets (R18) */
 #define VX_CPG_QUEUE_MAX 1024	   /* packets waiting for Corosync; the view protocol has as many more */
 #define VX_CPG_WINDOW (256 * 1024) /* bytes sent and not yet delivered to ourselves */
 #define VX_IPC_MSG_MAX (16 * 1024 * 1024)

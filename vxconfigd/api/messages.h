@@ -93,7 +93,8 @@
 	X(USAGE, 1025, USAGE, "%s") \
 	X(SIZE_RANGE, 1026, SYNTAX, "%s: not a possible size: 1 sector to 8 EiB") \
 	X(LIMIT, 1027, FULL, "Disk group %s: at most %u %s are possible") \
-	X(TOO_LARGE, 1028, FULL, "Disk group %s: too large for one change: name fewer objects") \
+	X(TOO_LARGE, 1028, FULL, "Disk group %s: too large for one change: name fewer objects (a change may fill a fifth of " \
+	  "the private region, up to 6 MiB, but only 60 KiB until you run vxdctl upgrade)") \
 	X(OPTION_UNKNOWN, 1029, USAGE, "%s: option %s is not known; usage: %s") \
 	X(VOLUME_UNKNOWN, 1030, NOTFOUND, "Volume %s: not found in disk group %s") \
 	X(PLEX_UNKNOWN, 1032, NOTFOUND, "Plex %s: not found in disk group %s") \
@@ -174,8 +175,8 @@
 	X(TAG_INVALID, 1252, SYNTAX, "Not a valid tag: %s") \
 	X(TAG_UNKNOWN, 1253, NOTFOUND, "Disk %s: has no tag %s (vxdisk -g %s listtag)") \
 	X(MIRROR_ACROSS, 1254, INVAL, "Volume %s: its mirrors must lie on disks with different values of tag %s, but %s") \
-	X(MOVE_NO_SPACE, 1255, NOSPACE, "Subdisk %s of volume %s: cannot be moved, and nothing was changed: %s") \
-	X(MOVE_REFUSED, 1256, INVAL, "Subdisk %s: cannot be moved, and nothing was changed: %s") \
+	X(MOVE_NO_SPACE, 1255, NOSPACE, "Subdisk %s of volume %s: cannot be moved: %s") \
+	X(MOVE_REFUSED, 1256, INVAL, "Subdisk %s: cannot be moved: %s") \
 	X(MOVE_NOTHING, 1257, NOTFOUND, "%s: nothing to move: %s") \
 	X(MOVE_PLEX, 1258, BUSY, "Plex %s: is the temporary plex of a move in volume %s; wait for its end, or abort it " \
 		"(vxtask list)") \

@@ -18,6 +18,8 @@
 	X(EXPORT_SHARED, 2156, INVAL, \
 	  "Device %s: is a shared disk that node %s uses by its own path, so it needs no export " \
 	  "(for a node that loses its path: vxdg -g %s set ioship=on)") \
+	X(EXPORT_LIMIT, 2157, FULL, \
+	  "Device %s: node %s exports %d disks already, which is the limit (vxdisk unexport ends the export of an unused one)") \
 	X(EXPORT_KEEPS_FSS, 2153, INVAL, "Disk group %s: needs fss=on, because node %s exports its disk %s") \
 	X(EXPORT_NO_HOST, 2154, NOTFOUND, "Host %s: exports no disk of disk group %s (vxdisk list shows the exported disks)")
 /* clang-format on */

@@ -16,6 +16,7 @@
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/group/redundancy_log.h"
 #include "vxconfigd/group/group_lease.h"
+#include "vxconfigd/group/shelf.h"
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/record/revision.h"
@@ -152,6 +153,9 @@ void group_remove(struct group *group)
 	TAILQ_REMOVE(&group->configd->groups, group, next);
 	if (group_find_on_node(group->configd, group->dgid) == NULL) {
 		disk_history_unpin(group->configd->disks, group->dgid);
+	}
+	if (group->configd->shelf != NULL && shelf_find(group->configd->shelf, group->dgid) != NULL) {
+		copies_close_device(shelf_find(group->configd->shelf, group->dgid), NULL);
 	}
 	backups_note_removal(group);
 	group_lease_drop_unused(group->configd, group->dgid);

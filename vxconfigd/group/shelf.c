@@ -255,6 +255,16 @@ struct copies *shelf_set(struct shelf *shelf, const Vx__Config *config)
 	return disks.count == 0 || disks.full ? NULL : shelf_put(shelf, config->dg->dgid, &disks);
 }
 
+void shelf_close_disk(struct shelf *shelf, const char *diskid)
+{
+	struct shelf_item *item;
+
+	TAILQ_FOREACH(item, &shelf->items, next)
+	{
+		copies_close_device(item->copies, diskid);
+	}
+}
+
 size_t shelf_writes(const struct shelf *shelf)
 {
 	const struct shelf_item *item;

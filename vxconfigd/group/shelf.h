@@ -25,6 +25,8 @@ struct copies *shelf_open_writable(struct shelf *shelf, const char *dgid, const 
 struct copies *shelf_set(struct shelf *shelf, const Vx__Config *config);
 /* As it is in hand; NULL: not opened yet. */
 struct copies *shelf_find(struct shelf *shelf, const char *dgid);
+/* Closes the device of a disk in the copies of every group, so that its LUN can be removed. */
+void shelf_close_disk(struct shelf *shelf, const char *diskid);
 /* Writes in flight and to come, of all groups. */
 size_t shelf_writes(const struct shelf *shelf);
 /* Calls fn(ctx) from the loop once there are none. */

@@ -13,10 +13,18 @@
 #include "base/paths.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/api/feature.h"
+#include "vxconfigd/link/message_parts.h"
 #include "vxconfigd/link/standalone.h"
 
 #define PORT_CONFIG 'w'
 #define PORT_COMMAND 'u'
+
+/* R18: a message of which the last part has not arrived yet. */
+struct arrival {
+	uint32_t port, from;
+	struct message_parts parts;
+};
 
 struct clust {
 	struct ipc_client *ipc;
@@ -27,6 +35,9 @@ struct clust {
 	struct loop_timer life_timer;
 	uint32_t stall_ms;
 	uint64_t idle_ms; /* since when no step has run; UINT64_MAX: one runs */
+	uint64_t epoch; /* of the last view */
+	uint32_t protocol;
+	struct arrival arrival[2 * VX_NODES_MAX];
 };
 
 static int clust_send(struct clust *clust, const Vx__Ipc *msg)
@@ -75,6 +86,41 @@ static void clust_on_connected(void *ctx)
 	clust_show_life(clust);
 }
 
+static void clust_on_port(struct clust *clust, const Vx__PortIn *in);
+
+static void clust_on_part(struct clust *clust, const Vx__PortIn *in, const Vx__MessagePart *part)
+{
+	struct arrival *arrival = NULL;
+	Vx__PortIn whole = *in;
+
+	for (size_t i = 0; i < VX_COUNT_OF(clust->arrival); i++) {
+		struct arrival *other = &clust->arrival[i];
+
+		if (other->parts.data == NULL) {
+			arrival = other;
+		} else if (other->port == in->port && other->from == in->from) {
+			arrival = other;
+			break;
+		}
+	}
+	if (arrival == NULL) {
+		return; /* A view has no more senders than there are places. */
+	}
+	arrival->port = in->port;
+	arrival->from = in->from;
+	if (message_parts_add(&arrival->parts, part, &whole.data)) {
+		clust_on_port(clust, &whole);
+		free(whole.data.data);
+	}
+}
+
+static void clust_drop_parts(struct clust *clust)
+{
+	for (size_t i = 0; i < VX_COUNT_OF(clust->arrival); i++) {
+		message_parts_clear(&clust->arrival[i].parts);
+	}
+}
+
 static void clust_on_port(struct clust *clust, const Vx__PortIn *in)
 {
 	if (in->port == PORT_CONFIG) {
@@ -85,7 +131,11 @@ static void clust_on_port(struct clust *clust, const Vx__PortIn *in)
 				    in->from);
 			return;
 		}
-		clust->ops->config(clust->ctx, in->from, msg);
+		if (msg->body_case == VX__CFG_MSG__BODY_PART) {
+			clust_on_part(clust, in, msg->part);
+		} else {
+			clust->ops->config(clust->ctx, in->from, msg);
+		}
 		vx__cfg_msg__free_unpacked(msg, NULL);
 	} else if (in->port == PORT_COMMAND) {
 		Vx__CmdMsg *msg = vx__cmd_msg__unpack(NULL, in->data.len, in->data.data);
@@ -95,29 +145,37 @@ static void clust_on_port(struct clust *clust, const Vx__PortIn *in)
 				    in->from);
 			return;
 		}
-		clust->ops->command(clust->ctx, in->from, msg);
+		if (msg->part != NULL) {
+			clust_on_part(clust, in, msg->part);
+		} else {
+			clust->ops->command(clust->ctx, in->from, msg);
+		}
 		vx__cmd_msg__free_unpacked(msg, NULL);
 	}
 }
 
-/* R21: a vxclustd of an older release has started this program. */
-static bool clust_has_old_view(const Vx__Ipc *msg)
+/* Returns the view that the message brings, or NULL. */
+static const Vx__View *clust_view_of(const Vx__Ipc *msg)
 {
-	const Vx__View *view = NULL;
-
 	if (msg->body_case == VX__IPC__BODY_REGISTERED) {
-		view = msg->registered->view;
-	} else if (msg->body_case == VX__IPC__BODY_VIEW) {
-		view = msg->view;
+		return msg->registered->view;
 	}
-	return view != NULL && view->protocol < VX_PROTOCOL_MIN;
+	return msg->body_case == VX__IPC__BODY_VIEW ? msg->view : NULL;
 }
 
 static void clust_on_message(void *ctx, const Vx__Ipc *msg)
 {
 	struct clust *clust = ctx;
+	const Vx__View *view = clust_view_of(msg);
 
-	if (clust_has_old_view(msg)) {
+	if (view != NULL) {
+		if (view->epoch != clust->epoch) {
+			clust_drop_parts(clust); /* R2: the rest will not come. */
+		}
+		clust->epoch = view->epoch;
+		clust->protocol = view->protocol;
+	}
+	if (view != NULL && view->protocol < VX_PROTOCOL_MIN) { /* R21: a vxclustd of an older release has started this program. */
 		clust_abort(clust, VX_PROTOCOL_TOO_OLD);
 	} else if (msg->body_case == VX__IPC__BODY_REGISTERED) {
 		clust->stall_ms = msg->registered->ring_timing != NULL ? msg->registered->ring_timing->stall_ms : 0;
@@ -198,6 +256,7 @@ void clust_destroy(struct clust *clust)
 	if (clust != NULL) {
 		loop_timer_cancel(&clust->life_timer);
 		ipc_client_destroy(clust->ipc);
+		clust_drop_parts(clust);
 		free(clust);
 	}
 }
@@ -205,6 +264,26 @@ void clust_destroy(struct clust *clust)
 uint32_t clust_stall_ms(const struct clust *clust)
 {
 	return clust != NULL ? clust->stall_ms : 0;
+}
+
+static int clust_send_port(struct clust *clust, uint32_t port, uint32_t to, uint64_t round,
+			   const void *body);
+
+/* R18: the message counts as delivered where its last part is. */
+static int clust_send_parts(struct clust *clust, const Vx__PortData *data)
+{
+	Vx__MessagePart part = VX__MESSAGE_PART__INIT;
+	Vx__CfgMsg config = VX__CFG_MSG__INIT;
+	Vx__CmdMsg command = VX__CMD_MSG__INIT;
+	const void *body = data->port == PORT_CONFIG ? (const void *)&config : &command;
+	int rc = 0;
+
+	config.body_case = VX__CFG_MSG__BODY_PART;
+	config.part = command.part = &part;
+	while (rc == 0 && message_parts_next(data->data, &part)) {
+		rc = clust_send_port(clust, data->port, data->to, 0, body);
+	}
+	return rc;
 }
 
 static int clust_send_port(struct clust *clust, uint32_t port, uint32_t to, uint64_t round,
@@ -222,6 +301,8 @@ static int clust_send_port(struct clust *clust, uint32_t port, uint32_t to, uint
 	msg.port_send = &data;
 	if (data.data.len <= VX_CPG_MSG_MAX) {
 		rc = clust_send(clust, &msg);
+	} else if (data.data.len <= VX_PORT_MSG_MAX && protocol_has(clust->protocol, FEATURE_MESSAGE_PARTS)) {
+		rc = clust_send_parts(clust, &data);
 	}
 	free(data.data.data);
 	return rc;

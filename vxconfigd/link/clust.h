@@ -37,7 +37,7 @@ void clust_destroy(struct clust *clust);
 /* Corosync may deliver nothing for this long without losing a member: a wait for other nodes lasts so much longer. */
 uint32_t clust_stall_ms(const struct clust *clust);
 
-/* To all vxconfigds, this one too. 0; -EMSGSIZE: too large for a packet; -ENOTCONN: vxclustd is gone, which
+/* To all vxconfigds, this one too. 0; -EMSGSIZE: too large (R18); -ENOTCONN: vxclustd is gone, which
  * lost() tells; -VX_E_FULL: it does not read. */
 int clust_send_config(struct clust *clust, const Vx__CfgMsg *msg);
 /*

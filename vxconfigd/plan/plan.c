@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/errors.h"
 #include "base/model/plex.h"
@@ -122,9 +123,23 @@ static int plan_check_words(struct plan_work *work, const struct verb *verb)
 	return error ?: attributes_decode(verb, request, &work->attrs, work->reply);
 }
 
-/* Does the message that proposes the plan fit into one packet? */
-static bool plan_fits(const struct plan *plan)
+size_t plan_room(const Vx__Config *config, uint32_t protocol)
 {
+	uint64_t room = protocol_has(protocol, FEATURE_MESSAGE_PARTS) ? VX_PORT_MSG_MAX : VX_CPG_MSG_MAX;
+
+	/* The journal has a quarter of the private region, and a copy may move to any disk. */
+	for (size_t i = 0; config != NULL && i < config->n_dm; i++) {
+		room = MIN(room, config->dm[i]->priv_len * VX_SECTOR / 5);
+	}
+	return MAX(room, VX_CPG_MSG_MAX);
+}
+
+/* The utility divides vxvol startall and stopall, so that no detach has to wait for thousands of volumes. */
+static bool plan_fits(const struct plan_work *work)
+{
+	const bool is_divided = request_is(work->request, VERB_vxvol_startall) || request_is(work->request, VERB_vxvol_stopall);
+	const size_t room = is_divided ? VX_CPG_MSG_MAX : plan_room(work->before, work->env->protocol);
+	const struct plan *plan = work->plan;
 	Vx__Propose propose = VX__PROPOSE__INIT;
 
 	propose.delta = plan->delta;
@@ -133,7 +148,7 @@ static bool plan_fits(const struct plan *plan)
 	propose.quiesce = (uint64_t *)plan->quiesce;
 	propose.n_need_disk = plan->need_disk_count;
 	propose.need_disk = (char **)plan->need_disk;
-	return vx__propose__get_packed_size(&propose) <= VX_CPG_MSG_MAX - PROPOSE_OTHER_BYTES;
+	return vx__propose__get_packed_size(&propose) <= room - PROPOSE_OTHER_BYTES;
 }
 
 /* Does it begin to take I/O? */
@@ -224,7 +239,7 @@ static int plan_finish(struct plan_work *work)
 			operations_clear(work->reply);
 		}
 	}
-	if (!plan_fits(plan)) {
+	if (!plan_fits(work)) {
 		const char *name = plan_group(work->request);
 
 		return plan_say(work, TOO_LARGE, name != NULL ? name : "");

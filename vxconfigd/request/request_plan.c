@@ -103,7 +103,7 @@ static void request_propose_plan(struct request *req, const struct plan *plan)
 
 static int request_propose_fits(struct request *req)
 {
-	if (vx__propose__get_packed_size(req->propose) > VX_CPG_MSG_MAX - 64) {
+	if (vx__propose__get_packed_size(req->propose) > plan_room(req->group->config, request_protocol(req->configd)) - 64) {
 		return message_add(req->reply, req->request->tool, MSG_TOO_LARGE,
 				   req->propose->group);
 	}

@@ -30,6 +30,7 @@ struct device_job {
 	size_t index;
 	struct disk_relabel release;	 /* clearimport: the label as the scan found it */
 	char watched_dgid[DISK_ID_SIZE]; /* ... and the group whose owner was silent */
+	char excluded_diskid[DISK_ID_SIZE];
 };
 
 static void device_next(struct device_job *job);
@@ -215,6 +216,17 @@ static void device_clear(struct device_job *job, const struct disk *device)
 	copies_read(copies, UINT64_MAX, clear_on_read, job);
 }
 
+static void exclude_on_stored(void *ctx, int error)
+{
+	struct device_job *job = ctx;
+
+	shelf_close_disk(job->configd->shelf, job->excluded_diskid);
+	if (job->configd->sibling != NULL) {
+		shelf_close_disk(job->configd->sibling->shelf, job->excluded_diskid);
+	}
+	device_on_stored(job, error);
+}
+
 static void device_exclude(struct device_job *job, const struct disk *device)
 {
 	bool offline = device_verb_is(job, "offline");
@@ -230,14 +242,20 @@ static void device_exclude(struct device_job *job, const struct disk *device)
 	if (device_verb_is(job, "rm")) {
 		disk_set_hide(job->configd->disks, device);
 	}
-	disk_set_offline(job->configd->disks, device, offline, device_on_stored, job);
+	memcpy(job->excluded_diskid, device->read_label.diskid, sizeof(job->excluded_diskid));
+	disk_set_offline(
+		job->configd->disks, device, offline,
+		offline || device_verb_is(job, "rm") ? exclude_on_stored : device_on_stored, job);
 }
 
 static void export_on_stored(void *ctx, int error)
 {
 	struct device_job *job = ctx;
 
-	if (error != 0) {
+	if (error == -VX_E_FULL) {
+		device_refuse(job, EXPORT_LIMIT, device_name(job), server_node_name(job->configd),
+			      VX_EXPORTS_MAX);
+	} else if (error != 0) {
 		device_on_stored(job, error);
 	} else {
 		exports_send(job->configd, device_on_done, job);

@@ -205,6 +205,19 @@ static void copies_path_move(struct copies_path *path, char *where)
 	*path = (struct copies_path){ .path = where, .bad = path->bad, .turn = path->turn + 1 };
 }
 
+void copies_close_device(struct copies *copies, const char *diskid)
+{
+	for (size_t i = 0; i < COPIES_ROOM; i++) {
+		struct copies_path *path = &copies->path[i];
+
+		if (diskid == NULL || strcmp(copies->core.copy[i].diskid, diskid) == 0) {
+			disk_io_close(path->io);
+			path->io = NULL;
+			path->turn += copies->job[i] != NULL;
+		}
+	}
+}
+
 /* A disk that the last scan missed keeps the device that it had. */
 static void copies_path_locate(struct copies *copies, struct copies_path *path, const char *diskid)
 {

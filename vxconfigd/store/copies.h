@@ -124,6 +124,8 @@ void copies_force(struct copies *copies, bool force);
 bool copies_lack_one(const struct copies *copies);
 /* Returns the number of enabled copies that hold the newest configuration. */
 size_t copies_count_current(const struct copies *copies);
+/* Closes the device of this disk, or of all disks (NULL). The next operation opens what it needs again. */
+void copies_close_device(struct copies *copies, const char *diskid);
 /* Nothing is in flight or queued. */
 bool copies_idle(const struct copies *copies);
 /* Writes in flight, waited for or not, and operations that are to write (R4, D20). */

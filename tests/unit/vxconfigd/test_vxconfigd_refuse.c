@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Commands that are refused: mistakes of typing, limits, sizes; and the largest size that is not. */
+#include "base/text.h"
 #include "tests/unit/lib/suite.h"
 #include "vxconfigd/plan/plan.h"
 
@@ -421,5 +422,25 @@ START_TEST(long_messages_are_cut)
 		vx__message__free_unpacked(reply.message[i], NULL);
 	}
 	free(reply.message);
+}
+END_TEST
+
+/* R18, R21 */
+START_TEST(a_change_may_be_larger_than_a_packet)
+{
+	char line[8192] = "vxvol -g data stop", make[96];
+
+	for (int i = 0; i < 200; i++) {
+		snprintf(make, sizeof(make), "vxassist -g data make v%d-with-a-long-name 64k nmirror=3 logtype=drl", i);
+		sample_do(s, make);
+		text_append(line, sizeof(line), " v%d-with-a-long-name", i);
+	}
+	s->env.protocol = 27;
+	sample_refuse(s, line, MSG_TOO_LARGE, "60 KiB until you run vxdctl upgrade");
+	s->env.protocol = 28;
+	sample_do(s, line);
+	ck_assert_uint_gt(vx__delta__get_packed_size(s->plan->delta), VX_CPG_MSG_MAX);
+	s->config->dm[1]->priv_len = VX_PRIV_LEN_MIN;
+	ck_assert_uint_eq(plan_room(s->config, 28), VX_PRIV_LEN_MIN * VX_SECTOR / 5);
 }
 END_TEST

@@ -147,3 +147,20 @@ START_TEST(what_is_refused)
 	sample_refuse(s, "vxassist -g data growby v 10m", MSG_VOLUME_NOT_STARTED, "v");
 }
 END_TEST
+
+START_TEST(the_limit_of_subdisks_is_named)
+{
+	sample_do(s, "vxassist -g data make x 64k d1");
+	sample_do(s, "vxassist -g data make y 64k d1");
+	for (int i = 1; i < VX_SUBDISKS_MAX; i++) {
+		sample_do(s, "vxassist -g data growby x 64k d1");
+		sample_do(s, "vxassist -g data growby y 64k d1");
+	}
+	ck_assert_uint_eq(subdisks("x-01"), VX_SUBDISKS_MAX);
+	sample_refuse(s, "vxassist -g data growby x 64k", MSG_NO_SPACE, "more than 256 subdisks");
+	sample_refuse(s, "vxassist -g data growby x 100g", MSG_NO_SPACE, "free:");
+	sample_do(s, "vxassist -g data growby y 64k"); /* Its last subdisk can grow. */
+	sample_do(s, "vxassist -g data remove volume y");
+	sample_refuse(s, "vxassist -g data make z 100g d1 d2", MSG_NO_SPACE, "at most 256 subdisks");
+}
+END_TEST

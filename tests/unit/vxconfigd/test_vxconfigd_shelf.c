@@ -63,3 +63,35 @@ START_TEST(too_many_disks)
 	ck_assert_ptr_null(shelf_open(configd.shelf, REGION_DGID, NULL));
 }
 END_TEST
+
+static size_t open_disks(void)
+{
+	DIR *descriptors = opendir("/proc/self/fd");
+	const struct dirent *entry;
+	size_t count = 0;
+
+	ck_assert_ptr_nonnull(descriptors);
+	while ((entry = readdir(descriptors)) != NULL) {
+		char target[TEMP_PATH_MAX + 32] = "";
+
+		count += readlinkat(dirfd(descriptors), entry->d_name, target, sizeof(target) - 1) > 0 &&
+			 strncmp(target, folder, strlen(folder)) == 0;
+	}
+	closedir(descriptors);
+	return count;
+}
+
+START_TEST(a_disk_is_closed_and_can_be_read_again)
+{
+	disks_make(REGION_DISKS);
+	vx__config__free_unpacked(group_make(7), NULL);
+	copies_look();
+	ck_assert_uint_eq(open_disks(), REGION_DISKS);
+	shelf_close_disk(configd.shelf, disk_at(configd.disks, 0)->label.diskid);
+	ck_assert_uint_eq(open_disks(), REGION_DISKS - 1);
+	copies_close_device(shelf_find(configd.shelf, REGION_DGID), NULL);
+	ck_assert_uint_eq(open_disks(), 0);
+	copies_look();
+	ck_assert_uint_eq(answer_seq, 7);
+}
+END_TEST

@@ -206,7 +206,7 @@ static int make_send(const struct tool_io *io, const struct command *command,
 		request.n_flag = 1;
 	}
 	id_make_txn(request.txid.data);
-	if (vx__request__get_packed_size(&request) > VX_CPG_MSG_MAX - VX_BLOCK) {
+	if (vx__request__get_packed_size(&request) > VX_PORT_MSG_MAX - VX_BLOCK) {
 		return complain(io->err, request.tool, MSG_TOO_LARGE, request.group);
 	}
 	return request_send_and_print(&io->client, &request, !rehearsal && command_changes(command),

@@ -2,6 +2,7 @@
 /* Finds more space for a column of a plex that grows. */
 #include "vxconfigd/plan/allocation/allocate_pool.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/param.h>
 
@@ -93,10 +94,13 @@ static struct pool_disk *more_disk(struct pool *pool, const enum mirror_bar *bar
 	return best;
 }
 
-/* Returns true if the column has got all the space. The caller frees its extents in any case. */
-static bool more_take(const Vx__Config *config, const struct allocate_more *want,
-		      struct allocate_want *disks, struct allocate_column *column,
-		      enum mirror_bar *out_bar)
+/*
+ * Returns 0 if the column has got all the space, -VX_E_FULL if only the number of its subdisks has
+ * prevented that, or -VX_E_NOSPACE. The caller frees its extents in any case.
+ */
+static int more_take(const Vx__Config *config, const struct allocate_more *want,
+		     struct allocate_want *disks, struct allocate_column *column,
+		     enum mirror_bar *out_bar)
 {
 	struct mirror_rule rule = mirror_rule_of_plex(config, want->plex, LEEWAY_OWN_DOMAIN);
 	struct pool *pool = disk_pool_create(config, disks);
@@ -115,8 +119,18 @@ static bool more_take(const Vx__Config *config, const struct allocate_more *want
 			got += plex_take(&plex, 0, disk, want->len - got);
 		}
 	} while (got < want->len && rule.leeway++ < want->leeway);
+
+	uint64_t reachable = got;
+
+	while ((disk = more_disk(pool, out_bar)) != NULL) {
+		reachable += disk->free;
+		disk->free = 0;
+	}
 	disk_pool_free(pool);
-	return got == want->len;
+	if (got == want->len) {
+		return 0;
+	}
+	return reachable >= want->len ? -VX_E_FULL : -VX_E_NOSPACE;
 }
 
 /* V246: the column gets no further disk for this, which could fail, or be needed by a mirror. */
@@ -133,7 +147,7 @@ static void more_spare_freed(const Vx__Config *config, const struct allocate_mor
 	for (size_t i = 0; i < disks.disk_count; i++) {
 		disk[i] = column->extent[i].dm_rid;
 	}
-	if (more_take(config, want, &disks, &other, bar)) {
+	if (more_take(config, want, &disks, &other, bar) == 0) {
 		free(column->extent);
 		*column = other;
 	} else {
@@ -156,10 +170,17 @@ int allocate_more(const Vx__Config *config, const struct allocate_more *want,
 		.freed_since_s = want->freed_since_s,
 	};
 	struct allocate_column column = { 0 };
+	const int error = more_take(config, want, &disks, &column, bar);
 
-	if (!more_take(config, want, &disks, &column, bar)) {
+	if (error != 0) {
 		free(column.extent);
-		if (want_is_across(&disks)) {
+		if (error == -VX_E_FULL) {
+			snprintf(out_reason, VX_REASON_MAX,
+				 "plex %s would need more than %d subdisks, which is the limit; "
+				 "replace "
+				 "it by a new mirror (vxassist mirror, then vxplex -o rm dis %s)",
+				 want->plex->name, VX_SUBDISKS_MAX, want->plex->name);
+		} else if (want_is_across(&disks)) {
 			tell_shortage_across(config, &disks, bar, out_reason);
 		} else {
 			tell_shortage(config, &disks, out_reason);

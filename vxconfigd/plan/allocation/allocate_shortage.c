@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/size.h"
+#include "base/text.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 
 /* Appends a hint if the group has disks that were passed over because they were not named. */
@@ -38,6 +39,21 @@ static void tell_away(const Vx__Config *config, const struct allocate_want *want
 				 dm->host);
 			return;
 		}
+	}
+}
+
+/* Appends a hint if a plex could not take all pieces of the free space. */
+static void tell_pieces(const struct pool *pool, char *out_reason)
+{
+	size_t pieces = 0;
+
+	for (size_t i = 0; i < pool->disk_count; i++) {
+		pieces += pool->disk[i].extent_count;
+	}
+	if (pieces > VX_SUBDISKS_MAX) {
+		text_append(out_reason, VX_REASON_MAX,
+			    "; that space is in %zu pieces, and a plex has at most %d subdisks",
+			    pieces, VX_SUBDISKS_MAX);
 	}
 }
 
@@ -83,6 +99,7 @@ void tell_shortage(const Vx__Config *config, const struct allocate_want *want, c
 				 : "nospan and concat-mirror need each column on one disk "
 				   "(mirror-concat spans disks)");
 	}
+	tell_pieces(pool, out_reason);
 	disk_pool_free(pool);
 	tell_set_aside(config, want, out_reason);
 	tell_away(config, want, out_reason);
@@ -132,6 +149,7 @@ void tell_shortage_across(const Vx__Config *config, const struct allocate_want *
 			 "; disk %s lacks the tag (vxdisk -g %s settag %s %s=VALUE)", untagged,
 			 config->dg->name, untagged, want->domain.tag);
 	}
+	tell_pieces(pool, out_reason);
 	disk_pool_free(pool);
 	tell_set_aside(config, want, out_reason);
 	tell_away(config, want, out_reason);

@@ -8,6 +8,7 @@
 
 #include "base/errors.h"
 #include "base/size.h"
+#include "base/text.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/metadata/volume/moves.h"
@@ -195,6 +196,10 @@ static int subdisk_place(const Vx__Config *config, const struct allocate_subdisk
 	if (need > 0) {
 		free(place.extent);
 		search_explain(&search, out_reason);
+		if (place.extent_count == pieces_max) {
+			text_append(out_reason, VX_REASON_MAX, "; a plex has at most %d subdisks",
+				    VX_SUBDISKS_MAX);
+		}
 		return -VX_E_NOSPACE;
 	}
 	*out_place = place;
