@@ -365,7 +365,7 @@ static void report_group(Vx__IodReport *report, struct iod_group *group, const V
 
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
-		if (query->volumes) {
+		if (query->volumes && (query->only_rid == 0 || query->only_rid == volume->conf->rid)) {
 			report_volume(report, volume);
 		}
 		if (query->opens && volume_is_overdue(volume)) { /* V54: its group stays */

@@ -31,6 +31,7 @@ struct users {
 	size_t count;
 	struct namespaces seen;
 	const char *file; /* not NULL: only mounts count, also those of a loop device on this file */
+	bool has_gfs2;
 };
 
 void users_command(pid_t pid, char *out, size_t size)
@@ -195,10 +196,9 @@ static void users_files(struct users *users, const char *process)
 	snprintf(path, sizeof(path), "/proc/%.32s/fd", process);
 
 	DIR *folder = opendir(path);
-	const bool has_gfs2 = access("/sys/fs/gfs2", F_OK) == 0;
 
 	while (folder != NULL && (entry = readdir(folder)) != NULL) {
-		dev_t device = users_may_stat(dirfd(folder), entry->d_name, has_gfs2) ?
+		dev_t device = entry->d_name[0] != '.' && users_may_stat(dirfd(folder), entry->d_name, users->has_gfs2) ?
 				       users_block_device(dirfd(folder), entry->d_name) :
 				       0;
 		struct user *user = device != 0 ? users_of(users, device) : NULL;
@@ -298,13 +298,13 @@ static bool users_are_found(const struct users *users)
 	return true;
 }
 
-static void users_search(struct user *user, size_t count, const char *file)
+static void users_search(struct user *user, size_t count, const char *file, bool is_everywhere)
 {
-	struct users users = { .user = user, .count = count, .file = file };
+	struct users users = { .user = user, .count = count, .file = file, .has_gfs2 = access("/sys/fs/gfs2", F_OK) == 0 };
 	const struct dirent *entry;
 
 	for (size_t i = 0; i < count; i++) {
-		struct users one = { .user = &user[i], .count = 1 };
+		struct users one = { .user = &user[i], .count = 1, .has_gfs2 = users.has_gfs2 };
 		char process[16];
 
 		snprintf(process, sizeof(process), "%d", (int)user[i].pid);
@@ -323,7 +323,7 @@ static void users_search(struct user *user, size_t count, const char *file)
 	}
 	users_mounts(&users, "self"); /* people know these names */
 
-	DIR *folder = opendir("/proc");
+	DIR *folder = is_everywhere ? opendir("/proc") : NULL;
 
 	while (folder != NULL && !users_are_found(&users) && (entry = readdir(folder)) != NULL) {
 		if (entry->d_name[0] >= '1' && entry->d_name[0] <= '9' &&
@@ -341,10 +341,43 @@ static void users_search(struct user *user, size_t count, const char *file)
 
 void users_find(struct user *user, size_t count)
 {
-	users_search(user, count, NULL);
+	users_search(user, count, NULL, true);
 }
 
-void users_find_mount(struct user *user, const char *file)
+void users_find_mounts(struct user *user, size_t count)
 {
-	users_search(user, 1, file);
+	users_search(user, count, "", true);
+}
+
+void users_find_mount(struct user *user, const char *file, bool is_everywhere)
+{
+	users_search(user, 1, file, is_everywhere);
+}
+
+bool users_file_has_loop(const char *file, dev_t own)
+{
+	DIR *folder = opendir("/sys/block");
+	const struct dirent *entry;
+	bool has_loop = folder == NULL;
+
+	while (!has_loop && (entry = readdir(folder)) != NULL) {
+		char path[NAME_MAX + 32], backing[PATH_MAX];
+
+		snprintf(path, sizeof(path), "%s/loop/backing_file", entry->d_name);
+
+		const int fd = strncmp(path, "loop", strlen("loop")) == 0 ? openat(dirfd(folder), path, O_RDONLY | O_CLOEXEC) : -1;
+
+		if (fd < 0) {
+			continue;
+		}
+		if (read(fd, backing, sizeof(backing)) == (ssize_t)strlen(file) + 1 && memcmp(backing, file, strlen(file)) == 0) {
+			snprintf(path, sizeof(path), "%s/dev", entry->d_name);
+			has_loop = !sysfs_read("/sys/block", path, backing, sizeof(backing)) || sysfs_parse_device(backing) != own;
+		}
+		close(fd);
+	}
+	if (folder != NULL) {
+		closedir(folder);
+	}
+	return has_loop;
 }

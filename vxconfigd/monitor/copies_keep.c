@@ -18,7 +18,11 @@ bool copies_keep_is_needed(const struct group *group)
 	if (!copies_place_sees_most(group->config, disk_is_writable, group->configd->disks)) {
 		return true; /* who plans it asks for a new view (D23) */
 	}
-	config = proto_clone(group->config);
+
+	Vx__Config disks = *group->config;
+
+	disks.n_vol = disks.n_plex = disks.n_sd = disks.n_outcome = 0;
+	config = proto_clone(&disks);
 	changed = copies_place_by_itself(config, disk_is_writable, group->configd->disks);
 	proto_free(config);
 	return changed || copy_repair_is_due(group);

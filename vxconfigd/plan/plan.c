@@ -316,14 +316,19 @@ static bool volume_stands_alone(const Vx__Config *config, const Vx__Vol *vol)
 	       config->dg->n_site == 0 && snapshot_first(config, vol) == NULL;
 }
 
-static bool volume_has_attach(const Vx__Config *config, const Vx__Vol *vol, uint64_t number)
+/* The end of an attach may dissociate a plex, which then lies outside every excerpt. That of a move does not. */
+static bool resync_end_is_confined(const Vx__Config *config, const Vx__Vol *vol, const uint64_t *number, size_t count)
 {
-	for_each_plex_of (plex, config, vol) {
-		if (plex_is_attaching(plex) && plex->attach == number) {
-			return true;
+	bool is_confined = volume_stands_alone(config, vol);
+
+	for (size_t i = 0; is_confined && i < count; i++) {
+		is_confined = number[i] != vol->zeroing;
+		for_each_plex_of (plex, config, vol) {
+			is_confined &= !plex_is_attaching(plex) || plex->attach != number[i] ||
+				       (plex->moves_for != 0 && plex->replaces == 0 && !plex->leaves);
 		}
 	}
-	return false;
+	return is_confined;
 }
 
 int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, const uint64_t *number,
@@ -334,14 +339,29 @@ int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64
 	Vx__Config excerpt;
 	int error;
 
-	/* The end of an attach may dissociate a plex, which then lies outside every excerpt. */
-	if (!volume_stands_alone(config, vol) || count > 1 ||
-	    (count == 1 && (number[0] == vol->zeroing || volume_has_attach(config, vol, number[0])))) {
+	if (!resync_end_is_confined(config, vol, number, count)) {
 		return plan_synced(config, vol_rid, number, count, out_plan);
 	}
 	touched_volume(&named, vol_rid);
 	touched_excerpt(&named, config, &env->owners, &excerpt);
 	error = plan_synced(&excerpt, vol_rid, number, count, out_plan);
+	touched_free(&excerpt);
+	return error;
+}
+
+int plan_verify_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, uint64_t number,
+		    const Vx__Scrub *result, struct plan **out_plan)
+{
+	struct touched named = { 0 };
+	Vx__Config excerpt;
+	int error;
+
+	if (!volume_stands_alone(config, config_vol_rid(config, vol_rid))) {
+		return plan_verified(config, vol_rid, number, result, out_plan);
+	}
+	touched_volume(&named, vol_rid);
+	touched_excerpt(&named, config, &env->owners, &excerpt);
+	error = plan_verified(&excerpt, vol_rid, number, result, out_plan);
 	touched_free(&excerpt);
 	return error;
 }
@@ -359,7 +379,8 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 	for (size_t i = 0; !named.all && i < request->n_operand; i++) {
 		const Vx__Vol *vol = config_vol(config, request->operand[i]);
 
-		if (volume_stands_alone(config, vol)) {
+		/* V176: the checksums may need free space, which an excerpt does not show. */
+		if (volume_stands_alone(config, vol) && !(verb->id == VERB_vxvol_verify && vol->checksums)) {
 			touched_volume(&named, vol->rid);
 		} else {
 			named.all = true;

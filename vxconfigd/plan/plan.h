@@ -39,6 +39,9 @@ const char *plan_group(const Vx__Request *request);
 /* As plan_synced(), but on an excerpt where that will do. Of env it uses only the owners. */
 int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid,
 		    const uint64_t *number, size_t count, struct plan **out_plan);
+/* The same for plan_verified(). */
+int plan_verify_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid,
+		    uint64_t number, const Vx__Scrub *result, struct plan **out_plan);
 
 /* V95: plans the last step of a refresh or a restore. Returns -VX_E_STALE if none is due. */
 int plan_snapshot_finish(const Vx__Config *config, const struct plan_env *env,

@@ -9,6 +9,8 @@
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/record/revision.h"
+#include "vxconfigd/metadata/record/touched.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
@@ -17,6 +19,7 @@ struct guard {
 	struct plan_work *work;
 	const Vx__Config *before, *after;
 	unsigned int purpose;
+	const struct touched *touched; /* No other volume differs. */
 };
 
 /* The plexes of one volume in one configuration. */
@@ -316,7 +319,14 @@ static int guard_plexes(const struct guard *guard, bool *changed, bool *placed)
 	int error = 0;
 
 	for (size_t i = 0; error == 0 && i < before->n_plex; i++) {
-		const Vx__Plex *old = before->plex[i], *plex = config_plex_rid(after, old->rid);
+		const Vx__Plex *old = before->plex[i];
+
+		if (old->vol_rid != 0 && !guard->touched->all &&
+		    !touched_has(guard->touched, old->vol_rid)) {
+			continue;
+		}
+
+		const Vx__Plex *plex = config_plex_rid(after, old->rid);
 
 		if (plex != NULL && plex->vol_rid == old->vol_rid &&
 		    plex_role(plex) == plex_role(old) &&
@@ -351,9 +361,10 @@ static void flag_placed_volumes(const struct guard *guard, bool *placed)
 	}
 }
 
-static int guard_change(struct plan_work *work, const Vx__Config *before, unsigned int purpose)
+static int guard_change(struct plan_work *work, const Vx__Config *before, unsigned int purpose,
+			const struct touched *touched)
 {
-	const struct guard guard = { work, before, work->after, purpose };
+	const struct guard guard = { work, before, work->after, purpose, touched };
 	const Vx__Config *after = work->after;
 	/* The last entry of each list stands for the volumes that do not exist. */
 	bool *changed = record_alloc(after->n_vol + 1, sizeof(*changed));
@@ -394,7 +405,8 @@ int plan_guard(struct plan_work *work, const struct setback *setback, unsigned i
 		setback_distrust(setback, trusted);
 	}
 
-	int error = guard_change(work, trusted ?: work->before, purpose);
+	int error = guard_change(work, trusted ?: work->before, purpose,
+				 &(struct touched){ .all = true });
 
 	proto_free(trusted);
 	return error;
@@ -404,17 +416,25 @@ int plan_guard_automatic(const Vx__Config *before, const struct setback *setback
 			 const struct plan *plan, unsigned int purpose, Vx__Reply *reply)
 {
 	Vx__Request request = VX__REQUEST__INIT;
-	struct plan_work work = {
-		.before = before, .after = proto_clone(before), .request = &request, .reply = reply
-	};
+	struct plan_work work = { .before = before,
+				  .after = revision_create(before),
+				  .request = &request,
+				  .reply = reply };
 	char reason[VX_REASON_MAX];
 
 	request.tool = CONFIGD_NAME;
 
-	int error = config_replay(work.after, plan->delta, reason) != 0
-			    ? plan_say(&work, INTERNAL, reason)
-			    : plan_guard(&work, setback, purpose);
+	int error = revision_replay(work.after, before, plan->delta, reason);
+	struct touched touched = { 0 };
 
-	proto_free(work.after);
+	if (error != 0) {
+		error = plan_say(&work, INTERNAL, reason);
+	} else if (setback->count > 0) {
+		error = plan_guard(&work, setback, purpose);
+	} else {
+		touched_add(&touched, before, work.after);
+		error = guard_change(&work, before, purpose, &touched);
+	}
+	revision_free(work.after, before);
 	return error;
 }

@@ -296,18 +296,21 @@ static unsigned int request_purpose(enum internal_verb verb)
 	return verb == INTERNAL_SYNCED ? PURPOSE_FAILING_DISKS : 0;
 }
 
+static struct plan_env request_owners_env(const struct request *req)
+{
+	return request_base(req) == req->group->config ? (struct plan_env){ .owners = req->group->owners } : (struct plan_env){ 0 };
+}
+
 static int request_plan_synced(const struct request *req, const uint64_t *operand, size_t count, struct plan **out_plan)
 {
-	struct plan_env env = { 0 };
+	const struct plan_env env = request_owners_env(req);
 
-	if (request_base(req) == req->group->config) {
-		env.owners = req->group->owners;
-	}
 	return plan_resync_end(request_base(req), &env, operand[0], operand + 1, count > 0 ? count - 1 : 0, out_plan);
 }
 
 static int request_plan_verified(const struct request *req, const uint64_t *operand, struct plan **out_plan)
 {
+	const struct plan_env env = request_owners_env(req);
 	Vx__Scrub scrub = VX__SCRUB__INIT;
 
 	scrub.time_s = clock_wall_ms() / 1000;
@@ -315,7 +318,7 @@ static int request_plan_verified(const struct request *req, const uint64_t *oper
 	scrub.fixed = operand[3] != 0;
 	scrub.decayed = operand[4];
 	scrub.all_due_s = scrub.time_s + VX_SCRUB_ALL_S;
-	return plan_verified(request_base(req), operand[0], operand[1], &scrub, out_plan);
+	return plan_verify_end(request_base(req), &env, operand[0], operand[1], &scrub, out_plan);
 }
 
 static int request_plan_instant(struct request *req, const uint64_t *operand, struct plan **out_plan)

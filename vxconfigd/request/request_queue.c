@@ -99,6 +99,30 @@ static struct group *request_group_find(struct configd *configd, const Vx__Reque
 	return name != NULL ? group_by_name(configd, name) : NULL;
 }
 
+/* V45: after each load vxiod repeats the end of every resync that the records do not show yet. */
+static bool request_repeats_report(const struct request *req, const struct request_list *list)
+{
+	const Vx__Request *request = req->request;
+	const enum internal_verb verb = internal_verb(request);
+	const struct request *other;
+
+	if (verb != INTERNAL_SYNCED && verb != INTERNAL_VERIFIED) {
+		return false;
+	}
+	TAILQ_FOREACH(other, list, next)
+	{
+		bool is_same = other->request->n_operand == request->n_operand;
+
+		for (size_t i = 0; is_same && i < request->n_operand; i++) {
+			is_same = strcmp(other->request->operand[i], request->operand[i]) == 0;
+		}
+		if (is_same && internal_verb(other->request) == verb && !request_is_void(other) && !other->is_withdrawn) {
+			return true;
+		}
+	}
+	return false;
+}
+
 void request_submit(struct configd *configd, const Vx__Request *request, uint32_t nodeid,
 		    request_answer *answer, void *ctx)
 {
@@ -129,6 +153,10 @@ void request_submit(struct configd *configd, const Vx__Request *request, uint32_
 	if (!request_is_internal(request) && request_is_full(list, nodeid)) {
 		message_add(req->reply, request->tool, MSG_QUEUE_FULL, request_group_name(req),
 			    VX_TXN_QUEUE_MAX, VX_TXN_QUEUE_NODE_MAX);
+		request_end(req, "aborted");
+		return;
+	}
+	if (request_repeats_report(req, list)) {
 		request_end(req, "aborted");
 		return;
 	}

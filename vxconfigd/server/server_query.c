@@ -56,7 +56,7 @@ static Vx__GroupInfo *query_group_info(struct group *group, const Vx__Config *co
 	side_describe(group, info);
 	proto_string_set(&info->state, state);
 	info->activation = group_activation(group);
-	info->hash = group_hash(group);
+	info->hash = config == NULL || config == group->config ? group_hash(group) : 0; /* An excerpt has none. */
 	for (size_t i = 0; shared && i < cluster->peer_count; i++) {
 		Vx__NodeActivation *node = PROTO_NEW(vx__node_activation, Vx__NodeActivation);
 
@@ -132,31 +132,54 @@ static bool query_groups(const struct ask *ask, Vx__Reply *reply)
 	return server_group_known(ask, reply);
 }
 
-/* Copying, packing and unpacking a large group takes longer than the transaction that adds a volume to it. */
-static bool query_add_one_volume(const struct ask *ask, Vx__Reply *reply)
+/*
+ * Copying, packing and unpacking a large group takes longer than the transaction that adds a volume to it.
+ * So this chooses the one volume that is asked for, and those that its data lies in. It returns NULL if all are needed.
+ */
+static struct group *query_choose_volumes(const struct ask *ask, struct touched *out_chosen)
 {
-	struct group *group = group_by_name_on_node(ask->configd, ask->request->group);
-	const Vx__Vol *vol = group != NULL && group->config != NULL ? config_vol(group->config, ask->request->only_volume) : NULL;
-	struct touched named = { 0 };
+	const Vx__Request *request = ask->request;
+	const char *name = request_is(request, VERB_vxinfo_info) && request->n_operand == 1 ? request->operand[0] : request->only_volume;
+	struct group *group = group_by_name_on_node(ask->configd, request->group);
+	const Vx__Vol *named = group != NULL && group->config != NULL && query_is_wanted(request, group) && name[0] != '\0'
+				       ? config_vol(group->config, name)
+				       : NULL;
+
+	*out_chosen = (struct touched){ .all = named == NULL };
+	touched_volume(out_chosen, named != NULL ? named->rid : 0);
+	for (size_t i = 0; !out_chosen->all && i < out_chosen->count; i++) {
+		const Vx__Vol *vol = config_vol_rid(group->config, out_chosen->vol_rid[i]);
+
+		if (!volume_is_flat(vol)) {
+			return NULL;
+		}
+		touched_volume(out_chosen, vol->snapshot_of);
+		touched_volume(out_chosen, vol->link != NULL ? vol->link->source_rid : 0);
+		touched_volume(out_chosen, vol->link != NULL ? vol->link->store_rid : 0);
+	}
+	return out_chosen->all ? NULL : group;
+}
+
+static void query_records(const struct ask *ask, Vx__Reply *reply)
+{
+	struct touched chosen;
+	struct group *group = query_choose_volumes(ask, &chosen);
 	Vx__Config excerpt;
 
-	if (vol == NULL || !volume_is_flat(vol)) {
-		return false;
+	if (group == NULL) {
+		query_groups(ask, reply);
+		return;
 	}
-	touched_volume(&named, vol->rid);
-	touched_excerpt(&named, group->config, &(struct owner_index){ 0 }, &excerpt);
+	touched_excerpt(&chosen, group->config, &(struct owner_index){ 0 }, &excerpt);
 	PROTO_ADD(reply->group, reply->n_group, query_group_info(group, &excerpt));
 	touched_free(&excerpt);
-	return true;
 }
 
 void server_print(struct ask *ask)
 {
 	Vx__Reply *reply = ask_reply_new();
 
-	if (ask->request->only_volume[0] == '\0' || !query_add_one_volume(ask, reply)) {
-		query_groups(ask, reply);
-	}
+	query_records(ask, reply);
 	ask_answer(ask, reply);
 }
 
@@ -323,19 +346,19 @@ static void query_add_volumes(Vx__GroupInfo *info, const Vx__IodReport *report, 
 	struct availability *here = query_availability(info->config, disks);
 	struct availability *recorded = availability_of_volumes(info->config, NULL);
 	struct redundancy *redundancy = redundancy_of_volumes(info->config);
+	const Vx__VolInfo **reported = record_alloc(info->config->n_vol + 1, sizeof(*reported));
 	char detail[VX_REASON_MAX];
 
+	for (size_t k = 0; report != NULL && k < report->n_vol; k++) {
+		if (strcmp(report->vol[k]->group, info->config->dg->name) == 0) {
+			reported[record_index(info->config, RECORD_VOL, report->vol[k]->rid)] = report->vol[k];
+		}
+	}
 	for (size_t i = 0; i < info->config->n_vol; i++) {
 		const Vx__Vol *vol = info->config->vol[i];
-		const Vx__VolInfo *running = NULL;
+		const Vx__VolInfo *running = reported[i];
 		Vx__VolInfo *item;
 
-		for (size_t k = 0; report != NULL && k < report->n_vol; k++) {
-			if (report->vol[k]->rid == vol->rid &&
-			    strcmp(report->vol[k]->group, info->config->dg->name) == 0) {
-				running = report->vol[k];
-			}
-		}
 		item = running != NULL ? proto_clone(running)
 				       : PROTO_NEW(vx__vol_info, Vx__VolInfo);
 		if (running == NULL) {
@@ -355,36 +378,65 @@ static void query_add_volumes(Vx__GroupInfo *info, const Vx__IodReport *report, 
 		proto_string_set(&item->redundancy_detail, detail);
 		PROTO_ADD(info->vol, info->n_vol, item);
 	}
+	free(reported);
 	free(redundancy);
 	free(recorded);
 	free(here);
 }
 
+struct query_info {
+	struct ask *ask;
+	uint64_t only_rid; /* vxiod was asked only for this volume; 0: for all */
+};
+
+static uint64_t query_only_rid(const struct ask *ask)
+{
+	struct touched chosen;
+
+	return query_choose_volumes(ask, &chosen) != NULL && chosen.count == 1 ? chosen.vol_rid[0] : 0;
+}
+
 static void query_on_volumes(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
 {
-	struct ask *ask = ctx;
-	Vx__Reply *reply = ask_reply_new();
+	const struct query_info query = *(struct query_info *)ctx;
+	struct ask *ask = query.ask;
 	const Vx__IodReport *report = error == 0 && answer->body_case == VX__IPC__BODY_IOD_REPORT
 					      ? answer->iod_report
 					      : NULL;
 
 	(void)reason;
-	query_groups(ask, reply);
+	free(ctx);
+	if (query.only_rid != 0 && query.only_rid != query_only_rid(ask)) { /* The records have changed meanwhile. */
+		server_info(ask);
+		return;
+	}
+
+	Vx__Reply *reply = ask_reply_new();
+
+	if (strcmp(ask->request->verb, "loaded") == 0) {
+		server_group_known(ask, reply);
+		ask_answer_loaded(ask, reply);
+		return;
+	}
+	query_records(ask, reply);
 	for (size_t i = 0; i < reply->n_group; i++) {
 		query_add_volumes(reply->group[i], report, ask->configd->disks);
 	}
-	(strcmp(ask->request->verb, "loaded") == 0 ? ask_answer_loaded : ask_answer)(ask, reply);
+	ask_answer(ask, reply);
 }
 
 void server_info(struct ask *ask)
 {
+	struct query_info *info = record_alloc(1, sizeof(*info));
 	Vx__IodQuery query = VX__IOD_QUERY__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 
-	query.volumes = true;
+	*info = (struct query_info){ .ask = ask, .only_rid = query_only_rid(ask) };
+	query.volumes = strcmp(ask->request->verb, "loaded") != 0;
+	query.only_rid = info->only_rid;
 	msg.body_case = VX__IPC__BODY_IOD_QUERY;
 	msg.iod_query = &query;
-	iod_call(ask->configd->iod, &msg, query_on_volumes, ask);
+	iod_call(ask->configd->iod, &msg, query_on_volumes, info);
 }
 
 /* ---- what could be done: vxassist maxsize, vxrecover -p ---- */

@@ -115,10 +115,15 @@ static void answer_fixed(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned int
 		send_result(peer, msg, 1, true);
 		return;
 	}
+	if (count == 3) { /* The end is recorded. */
+		ck_assert_str_eq(msg->request->verb, "verified");
+		send_outcome(peer, msg, "");
+		return;
+	}
 	ck_assert_str_eq(msg->request->tool, "vxinfo");
-	ck_assert_uint_le(count, 5);
+	ck_assert_uint_le(count, 6);
 	sample_group_init(&group);
-	group.vol_info[0].recover_regions = 5 - count;
+	group.vol_info[0].recover_regions = 6 - count;
 	sample_send(peer, msg->cookie, &group.reply);
 }
 
@@ -131,6 +136,11 @@ static void answer_given_up(struct ipc_peer *peer, const Vx__Ipc *msg, unsigned 
 	}
 	if (count == 2) {
 		send_result(peer, msg, 1, true);
+		return;
+	}
+	if (count == 3) { /* The end is recorded. */
+		ck_assert_str_eq(msg->request->verb, "verified");
+		send_outcome(peer, msg, "");
 		return;
 	}
 	sample_group_init(&group);

@@ -95,3 +95,39 @@ START_TEST(nodes_take_turns)
 	ck_assert_uint_eq(node_taken(), 0);
 }
 END_TEST
+
+static void dropped(void *ctx, Vx__Reply *reply)
+{
+	(void)ctx;
+	ck_assert_uint_eq(reply->n_message, 0);
+	refused++;
+}
+
+static void report(enum internal_verb verb, char *volume)
+{
+	Vx__Request request = VX__REQUEST__INIT;
+
+	request.tool = CONFIGD_NAME;
+	request.verb = (char *)internal_verb_name(verb);
+	request.group = group->dgid;
+	request.operand = &volume;
+	request.n_operand = 1;
+	request_submit(&configd, &request, 1, dropped, NULL);
+}
+
+/* V45 */
+START_TEST(a_report_waits_only_once)
+{
+	report(INTERNAL_SYNCED, "7");
+	report(INTERNAL_SYNCED, "8");
+	report(INTERNAL_VERIFIED, "7");
+	ck_assert_uint_eq(refused, 0);
+	report(INTERNAL_SYNCED, "8");
+	ck_assert_uint_eq(refused, 1);
+	ck_assert_str_eq(request_take(group)->request->operand[0], "7");
+	report(INTERNAL_SYNCED, "7"); /* The first one may be planned on older records. */
+	configd.cluster.mastership++;
+	report(INTERNAL_SYNCED, "8");
+	ck_assert_uint_eq(refused, 1);
+}
+END_TEST

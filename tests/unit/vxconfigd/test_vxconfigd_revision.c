@@ -3,6 +3,7 @@
  * Revisions, the incremental check and planning on an excerpt must give exactly the results of deep
  * copies, the whole check and planning on the whole group. Random changes compare the two.
  */
+#include "base/id.h"
 #include "base/limits.h"
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
@@ -38,6 +39,9 @@ static void random_command(unsigned int *seed, char *out_line, size_t size)
 		"vxvol -g data set exclusive=off block=on v#",
 		"vxvol -g data set comment=+ v#-01",
 		"vxedit -g data set mode=064+ v# v+",
+		"vxvol -g data set checksums=on v#",
+		"vxvol -g data verify v#",
+		"vxassist -g data move v# !dev+",
 		"vxvol -g data start v#",
 		"vxvol -g data -o slow=5 start v# v+",
 		"vxvol -g data stop v#",
@@ -95,6 +99,7 @@ static struct plan *plan_both_ways(const struct sample *s, const char *line)
 	struct plan *plan = NULL, *whole = NULL;
 
 	sample_split(&words, line);
+	words.request.txid = (ProtobufCBinaryData){ ID_BYTES, (uint8_t *)"0123456789abcdef" };
 	ck_assert_int_eq(plan_make(s->config, &words.request, &s->env, &plan, reply),
 			 plan_make_whole(s->config, &words.request, &s->env, &whole, whole_reply));
 	ck_assert_msg(proto_equal(reply, whole_reply), "%s", line);
@@ -170,6 +175,38 @@ static bool run_random_command(struct sample *s, unsigned int *seed)
 	return true;
 }
 
+/* Ends the comparison of a volume, or else its copies. Returns true if there was any. */
+static bool end_both_ways(struct sample *s, const Vx__Vol *vol)
+{
+	const Vx__Scrub scrub = VX__SCRUB__INIT;
+	struct plan *plan = NULL, *whole = NULL;
+	uint64_t number[VX_PLEXES_MAX];
+	size_t count = 0;
+
+	for_each_plex_of (plex, s->config, vol) {
+		if (plex_is_attaching(plex)) {
+			number[count++] = plex->attach;
+		}
+	}
+	if (vol->verify != 0) {
+		ck_assert_int_eq(
+			plan_verify_end(s->config, &s->env, vol->rid, vol->verify, &scrub, &plan),
+			plan_verified(s->config, vol->rid, vol->verify, &scrub, &whole));
+	} else {
+		ck_assert_int_eq(
+			plan_resync_end(s->config, &s->env, vol->rid, number, count, &plan),
+			plan_synced(s->config, vol->rid, number, count, &whole));
+	}
+	if (plan == NULL) {
+		return false;
+	}
+	compare_plans(plan, whole);
+	commit(s, revise_both_ways(s, plan->delta));
+	plan_free(whole);
+	plan_free(plan);
+	return true;
+}
+
 TEST_CASE("all", .timeout_s = 120);
 
 START_LOOP_TEST(commands_have_the_same_results, 0, SEEDS)
@@ -181,6 +218,22 @@ START_LOOP_TEST(commands_have_the_same_results, 0, SEEDS)
 		changes += run_random_command(s, &seed);
 	}
 	ck_assert_uint_gt(changes, 200);
+	group_free(s);
+}
+END_TEST
+
+START_LOOP_TEST(ends_of_copies_have_the_same_results, 0, SEEDS)
+{
+	struct sample *s = group_create();
+	unsigned int seed = (unsigned int)_i, ends = 0;
+
+	for (int i = 0; i < 2000; i++) {
+		run_random_command(s, &seed);
+		if (s->config->n_vol > 0) {
+			ends += end_both_ways(s, s->config->vol[pick(&seed, s->config->n_vol)]);
+		}
+	}
+	ck_assert_uint_gt(ends, 30);
 	group_free(s);
 }
 END_TEST

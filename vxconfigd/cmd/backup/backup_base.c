@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/mutant.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/json.h"
@@ -47,14 +48,29 @@ void base_describe(const struct backup_run *run, struct json_object *volume)
 	}
 }
 
-bool base_record(const struct backup_run *run, const struct json_object *backup,
-		 const struct json_object *volume)
+void base_record(const struct backup_run *run, const struct json_object *backup,
+		 const struct json_object *volume, const char *time)
 {
+	const char *name = fact_text(volume, "name");
 	struct checkpoint checkpoint;
 
-	return checkpoint_parse(fact_text(volume, "checkpoint"), &checkpoint) &&
-	       backup_tag_set(run, fact_text(volume, "name"), base_tag_name(run),
-			      tag_value_of(backup, &checkpoint).text) == 0;
+	if (!checkpoint_parse(fact_text(volume, "checkpoint"), &checkpoint)) {
+		(void)backup_tag_set(run, name, VOLUME_TAG_BACKUP, time);
+		return;
+	}
+
+	const struct tag_value value = tag_value_of(backup, &checkpoint);
+	struct words words = words_begin(run, "vxassist");
+
+	words.is_quiet = true;
+	words_add(&words, "settag");
+	words_add(&words, "%s", name);
+	words_add(&words, VOLUME_TAG_BACKUP "=%s", time);
+	words_add(&words, "%s=%s", base_tag_name(run), value.text);
+	if (words_run(run, &words, vxassist_run) != 0) { /* The volume may have room for one tag. */
+		(void)backup_tag_set(run, name, VOLUME_TAG_BACKUP, time);
+		(void)backup_tag_set(run, name, base_tag_name(run), value.text);
+	}
 }
 
 /* Returns NULL, or the end of a sentence that begins with the volume. */
@@ -130,6 +146,17 @@ bool base_changes(struct backup_run *run, const struct json_object *backup,
 	}
 	snprintf(out_reason, VX_REASON_MAX, "the changes of %s cannot be listed",
 		 fact_text(volume, "name"));
-	return backup_diff(run, base, snapshot, out_ranges) && backup_query(run) == 0 &&
-	       base_find(run, backup, volume, out_reason) == base;
+	if (!backup_diff(run, base, snapshot, out_ranges)) {
+		return false;
+	}
+
+	const bool is_snapshot = fact_is(volume, "snapshot", base);
+	struct backup_run now;
+	const bool is_intact =
+		backup_query_volume(run, is_snapshot ? base : fact_text(volume, "name"), &now) ==
+			0 &&
+		base_find(&now, backup, volume, out_reason) == base;
+
+	proto_free(now.reply);
+	return is_intact;
 }

@@ -15,9 +15,9 @@
 const char *base_tag_name(const struct backup_run *run);
 /* Adds the checkpoint of the volume's new snapshot to its description, if it has one. */
 void base_describe(const struct backup_run *run, struct json_object *volume);
-/* Records that checkpoint in the configuration. Returns true if the snapshot may go. */
-bool base_record(const struct backup_run *run, const struct json_object *backup,
-		 const struct json_object *volume);
+/* Records that checkpoint and the time of the backup in the tags of the volume. */
+void base_record(const struct backup_run *run, const struct json_object *backup,
+		 const struct json_object *volume, const char *time);
 /* Returns true if the configuration has the checkpoint, and the maps still cover it. */
 bool base_has_checkpoint(const struct backup_run *run, const struct json_object *backup,
 			 const struct json_object *volume);

@@ -277,11 +277,37 @@ int backup_prune(struct backup_run *run)
 
 /* ---- the snapshots ---- */
 
+/* One change removes all. If it is refused, each snapshot is tried alone. */
+static void snapshots_remove_named(struct backup_run *run, const char *const *name, size_t count)
+{
+	if (count > 1) {
+		struct words words = words_begin(run, "vxedit");
+
+		words.is_quiet = true;
+		words_add(&words, "-rf");
+		words_add(&words, "rm");
+		for (size_t i = 0; i < count; i++) {
+			words_add(&words, "%s", name[i]);
+		}
+		if (words_run(run, &words, vxedit_run) == 0) {
+			return;
+		}
+	}
+	for (size_t i = 0; i < count; i++) {
+		if (backup_snapshot_remove(run, name[i]) != 0) {
+			(void)complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_SNAPSHOT_STAYS,
+				       name[i]);
+		}
+	}
+}
+
 /* Removes the snapshots of this job, except those of the backup that have no checkpoint. The backup
  * may be NULL. A node that is stopping has deactivated the group, and still removes them. */
 static void snapshots_remove(struct backup_run *run, const struct json_object *kept)
 {
 	char prefix[VX_NAME_MAX + 1];
+	const char *name[VX_OPERANDS_MAX / 2];
+	size_t count = 0;
 
 	if (!backup_query_quietly(run)) {
 		return;
@@ -292,15 +318,19 @@ static void snapshots_remove(struct backup_run *run, const struct json_object *k
 		bool is_kept =
 			!volume_is_cached(vol) || strncmp(vol->name, prefix, strlen(prefix)) != 0;
 
-		FACT_FOR_EACH (volume, kept, "volumes") {
+		FACT_FOR_EACH (volume, is_kept ? NULL : kept, "volumes") {
 			is_kept |= fact_is(volume, "snapshot", vol->name) &&
 				   !base_has_checkpoint(run, kept, volume);
 		}
-		if (!is_kept && backup_snapshot_remove(run, vol->name) != 0) {
-			(void)complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_SNAPSHOT_STAYS,
-				       vol->name);
+		if (!is_kept) {
+			name[count++] = vol->name;
+		}
+		if (count == VX_COUNT_OF(name)) {
+			snapshots_remove_named(run, name, count);
+			count = 0;
 		}
 	}
+	snapshots_remove_named(run, name, count);
 }
 
 static void volume_describe(const struct backup_run *run, struct json_object *volume)
@@ -427,9 +457,11 @@ static int volume_copy(struct backup_run *run, const struct json_object *backup,
 	image_close(&work);
 
 	/* An invalid snapshot also explains a failed copy. */
-	int exit_code = backup_query(run);
-	const char *fault = exit_code == 0 ? backup_snapshot_fault(run, backup, volume) : NULL;
+	struct backup_run now;
+	int exit_code = backup_query_volume(run, fact_text(volume, "snapshot"), &now);
+	const char *fault = exit_code == 0 ? backup_snapshot_fault(&now, backup, volume) : NULL;
 
+	proto_free(now.reply);
 	if (fault != NULL) {
 		snprintf(work.reason, sizeof(work.reason), "its snapshot %s", fault);
 	}
@@ -474,10 +506,10 @@ static void volumes_tag(struct backup_run *run, const struct json_object *backup
 	char time[VX_WORD_MAX];
 
 	snprintf(time, sizeof(time), "%" PRId64, fact_number(backup, "time_s"));
+	(void)backup_query_quietly(run);
 	backup_failure_clear(run);
 	FACT_FOR_EACH (volume, backup, "volumes") {
-		(void)backup_tag_set(run, fact_text(volume, "name"), VOLUME_TAG_BACKUP, time);
-		(void)base_record(run, backup, volume);
+		base_record(run, backup, volume, time);
 	}
 }
 

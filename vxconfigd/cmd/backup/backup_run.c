@@ -66,12 +66,12 @@ static Vx__Request group_request(const struct backup_run *run)
 	return request;
 }
 
-int backup_query(struct backup_run *run)
+static int records_query(struct backup_run *run, const char *volume)
 {
 	const Vx__Request request = group_request(run);
 	Vx__Reply *reply = NULL;
-	int exit_code =
-		copy_wait_loaded(run->io, &request) ?: copy_wait_query(run->io, &request, &reply);
+	int exit_code = copy_wait_loaded(run->io, &request)
+				?: copy_wait_query_volume(run->io, &request, volume, &reply);
 
 	if (exit_code != 0) {
 		return exit_code;
@@ -85,6 +85,19 @@ int backup_query(struct backup_run *run)
 	return reply->group[0]->activation != VX__ACTIVATION__ACT_OFF
 		       ? 0
 		       : complain(run->io->err, BACKUP_TOOL, SAY_IMAGE_NOT_ACTIVE, run->group);
+}
+
+int backup_query(struct backup_run *run)
+{
+	return records_query(run, "");
+}
+
+int backup_query_volume(const struct backup_run *run, const char *volume,
+			struct backup_run *out_narrow)
+{
+	*out_narrow = *run;
+	out_narrow->reply = NULL;
+	return records_query(out_narrow, volume);
 }
 
 bool backup_query_quietly(struct backup_run *run)

@@ -47,7 +47,13 @@ int backup_number(const struct backup_run *run, const char *key, int64_t least, 
 int backup_named(const struct backup_run *run, const struct json_object **out_backup);
 /* Fetches the records of run->group, once this node's vxiod has loaded them. */
 int backup_query(struct backup_run *run);
-/* The same without a message, and also if this node has not activated the group. */
+/*
+ * Makes a copy of the run whose records may be only those of the volume, its origin and its cache.
+ * The caller frees out_narrow->reply in any case.
+ */
+int backup_query_volume(const struct backup_run *run, const char *volume,
+			struct backup_run *out_narrow);
+/* As backup_query(), but without a message, and also if this node has not activated the group. */
 bool backup_query_quietly(struct backup_run *run);
 const Vx__Config *backup_config(const struct backup_run *run);
 /* Returns the work on an export of the group. Its texts last until the next call. */

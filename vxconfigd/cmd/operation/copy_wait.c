@@ -4,6 +4,7 @@
 
 #include <poll.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "base/limits.h"
 #include "base/loop.h"
@@ -15,6 +16,9 @@
 
 /* Each pause is this fraction of the time waited so far, so that a short copy is noticed soon. */
 #define PAUSE_FRACTION 16
+/* It is at least this multiple of the last query, which in a large group would slow the copies
+ * down. */
+#define PAUSE_QUERIES 4
 
 struct copy_waiter {
 	const struct tool_io *io;
@@ -23,6 +27,7 @@ struct copy_waiter {
 	bool with_bars;
 	uint64_t began_ms, drawn_ms;
 	char volume[VX_NAME_MAX + 1]; /* "": all volumes */
+	char only_volume[VX_NAME_MAX + 1];
 };
 
 static int query_as(const struct tool_io *io, const Vx__Request *request, const char *tool,
@@ -52,6 +57,15 @@ static int query_as(const struct tool_io *io, const Vx__Request *request, const 
 int copy_wait_query(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply)
 {
 	return query_as(io, request, "vxinfo", "info", out_reply);
+}
+
+int copy_wait_query_volume(const struct tool_io *io, const Vx__Request *request, const char *volume,
+			   Vx__Reply **out_reply)
+{
+	Vx__Request question = *request;
+
+	question.only_volume = (char *)volume;
+	return copy_wait_query(io, &question, out_reply);
 }
 
 int copy_wait_tasks(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply)
@@ -95,6 +109,16 @@ void copy_waiter_follow(struct copy_waiter *waiter, const char *volume)
 	snprintf(waiter->volume, sizeof(waiter->volume), "%s", volume);
 }
 
+void copy_waiter_narrow(struct copy_waiter *waiter, const char *volume)
+{
+	snprintf(waiter->only_volume, sizeof(waiter->only_volume), "%s", volume);
+}
+
+bool copy_waiter_is_narrow(const struct copy_waiter *waiter)
+{
+	return waiter->only_volume[0] != '\0';
+}
+
 void copy_waiter_erase(struct copy_waiter *waiter)
 {
 	if (waiter->with_bars) {
@@ -122,10 +146,13 @@ static void waiter_draw(struct copy_waiter *waiter)
 	proto_free(reply);
 }
 
-static void waiter_pause(struct copy_waiter *waiter)
+static void waiter_pause(struct copy_waiter *waiter, uint64_t asked_ms)
 {
 	uint64_t now_ms = clock_ms();
-	uint64_t pause_ms = 1 + ((now_ms - waiter->began_ms) / PAUSE_FRACTION);
+	uint64_t query_ms =
+		now_ms - MIN(asked_ms + 1, now_ms); /* The clock may tick in any query. */
+	uint64_t pause_ms =
+		1 + MAX((now_ms - waiter->began_ms) / PAUSE_FRACTION, query_ms * PAUSE_QUERIES);
 
 	if (waiter->with_bars && now_ms - waiter->drawn_ms >= VX_TASK_MS) {
 		waiter->drawn_ms = now_ms;
@@ -142,9 +169,11 @@ int copy_wait(const struct tool_io *io, const Vx__Request *request,
 
 	waiter.drawn_ms = waiter.began_ms;
 	waiter.with_bars = progress_bars_open(&waiter.bars, io->err);
+	copy_waiter_narrow(&waiter, request->only_volume);
 	for (;;) {
+		const uint64_t asked_ms = clock_ms();
 		Vx__Reply *reply = NULL;
-		int exit_code = copy_wait_query(io, request, &reply);
+		int exit_code = copy_wait_query_volume(io, request, waiter.only_volume, &reply);
 
 		if (exit_code != 0) {
 			return exit_code;
@@ -155,6 +184,6 @@ int copy_wait(const struct tool_io *io, const Vx__Request *request,
 			copy_waiter_erase(&waiter);
 			return exit_code;
 		}
-		waiter_pause(&waiter);
+		waiter_pause(&waiter, asked_ms);
 	}
 }

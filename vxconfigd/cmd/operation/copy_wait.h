@@ -18,6 +18,10 @@ struct copy_waiter;
  */
 int copy_wait_query(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply);
 
+/* The same, but the reply may have only this volume, and those that its data lies in. "": all. */
+int copy_wait_query_volume(const struct tool_io *io, const Vx__Request *request, const char *volume,
+			   Vx__Reply **out_reply);
+
 /* The same for the tasks of all nodes. */
 int copy_wait_tasks(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply);
 
@@ -39,6 +43,10 @@ int copy_wait(const struct tool_io *io, const Vx__Request *request,
 
 /* For check(): only the tasks of this volume get a bar, instead of all tasks of the group. */
 void copy_waiter_follow(struct copy_waiter *waiter, const char *volume);
+/* For check(): the next replies may lack all other volumes. It begins with request->only_volume.
+ * "": none lacks. */
+void copy_waiter_narrow(struct copy_waiter *waiter, const char *volume);
+bool copy_waiter_is_narrow(const struct copy_waiter *waiter);
 /* For check(), before it prints: removes the bars. */
 void copy_waiter_erase(struct copy_waiter *waiter);
 

@@ -170,6 +170,13 @@ static int wait_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *re
 
 	struct verdict verdict = operations_judge(wait->named, 0, wait->was_running, group);
 
+	/* The volume may have been renamed, or its plex dissociated: only all records tell why it
+	 * has failed. */
+	if (copy_waiter_is_narrow(waiter) && verdict.state != COPY_RUNNING &&
+	    verdict.state != COPY_COMPLETE) {
+		copy_waiter_narrow(waiter, "");
+		return COPY_WAIT_MORE;
+	}
 	if (verdict.state == COPY_RUNNING &&
 	    (wait->mirrors.enough == 0 || verdict.complete < wait->mirrors.enough)) {
 		copy_waiter_follow(waiter,
@@ -190,16 +197,35 @@ static int wait_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *re
 	return exit_code;
 }
 
+/* Returns the one volume whose records tell the end of all operations, or "". */
+static char *wait_only_volume(const struct wait *wait)
+{
+	const Vx__Reply *named = wait->named;
+	bool is_one = named->n_operation > 0 && wait->awaits != AWAITS_MOVES &&
+		      !awaits_snapshots(wait->awaits);
+
+	for (size_t i = 0; is_one && i < named->n_operation; i++) {
+		const Vx__Operation *operation = named->operation[i];
+
+		is_one = operation->vol_rid == named->operation[0]->vol_rid &&
+			 operation->kind != OPERATION(COPY) && operation->kind != OPERATION(MOVE) &&
+			 operation->kind != OPERATION(RESYNC);
+	}
+	return is_one ? named->operation[0]->volume : "";
+}
+
 static int wait_run(struct wait *wait, const Vx__Reply *reply)
 {
 	FILE *text = interrupt_message_open();
+	Vx__Request question = *wait->request;
 
 	wait->named = reply != NULL ? proto_clone(reply) : PROTO_NEW(vx__reply, Vx__Reply);
 	fflush(wait->io->out);
 	report_goes_on(wait, text, true);
 	interrupt_message_arm(text);
+	question.only_volume = wait_only_volume(wait);
 
-	int exit_code = copy_wait(wait->io, wait->request, wait_check, wait);
+	int exit_code = copy_wait(wait->io, &question, wait_check, wait);
 
 	interrupt_message_disarm();
 	if (!wait->has_ended) {
@@ -265,8 +291,10 @@ static int zeroes_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *
 void operation_wait_zeroes(const struct tool_io *io, const Vx__Request *request)
 {
 	struct zeroes_wait wait = { request->operand[0], clock_ms() + ZEROES_WAIT_MS };
+	Vx__Request question = *request;
 
-	(void)copy_wait(io, request, zeroes_check, &wait);
+	question.only_volume = request->operand[0];
+	(void)copy_wait(io, &question, zeroes_check, &wait);
 }
 
 /* ---- the request ---- */

@@ -11,6 +11,7 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/json.h"
+#include "vxconfigd/metadata/record/record.h"
 
 static void ranges_add(struct diff_ranges *ranges, uint64_t offset)
 {
@@ -80,19 +81,27 @@ static void ranges_print(const struct diff_ranges *ranges, const struct command 
 static int snapshots_read(const struct tool_io *io, const Vx__Request *request, uint64_t *out_end,
 			  uint64_t *out_identity)
 {
-	Vx__Reply *reply = NULL;
-	int exit_code = copy_wait_query(io, request, &reply);
+	int exit_code = 0;
 
 	*out_end = *out_identity = 0;
 	for (size_t i = 0; exit_code == 0 && i < 2; i++) {
-		const Vx__Vol *vol = reply_volume(reply, request->operand[i]);
+		Vx__Reply *reply = NULL;
+
+		/* A checkpoint of vxbackup has no record. */
+		if (!record_name_valid(request->operand[i])) {
+			continue;
+		}
+		exit_code = copy_wait_query_volume(io, request, request->operand[i], &reply);
+
+		const Vx__Vol *vol =
+			exit_code == 0 ? reply_volume(reply, request->operand[i]) : NULL;
 
 		if (vol != NULL) {
 			*out_end = MAX(*out_end, vol->len * VX_SECTOR);
 			*out_identity += vol->rid + vol->restored;
 		}
+		proto_free(reply);
 	}
-	proto_free(reply);
 	return exit_code;
 }
 

@@ -64,7 +64,7 @@ static int scrub_volume(const struct tool_io *io, const struct command *command,
 	request.n_operand = 1;
 	request.n_attr = 0;
 
-	int exit_code = copy_wait_query(io, &request, &now);
+	int exit_code = copy_wait_query_volume(io, &request, name, &now);
 
 	if (exit_code == 0 && now->n_group > 0 &&
 	    volume_is_due(now->group[0]->config, reply_volume(now, name), before_s)) {

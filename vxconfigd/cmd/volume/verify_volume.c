@@ -5,10 +5,14 @@
 #include <inttypes.h>
 #include <poll.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/id.h"
 #include "base/limits.h"
+#include "base/loop.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/listing.h"
@@ -16,6 +20,7 @@
 #include "vxconfigd/cmd/volume/plex_compare.h"
 #include "vxconfigd/cmd/volume/plex_versions.h"
 
+#define VERIFY_PAUSE_FRACTION 4 /* of the time waited so far, so that a short comparison is noticed soon */
 #define VERIFY_GONE_TIMES 5 /* vxconfigd may know of its end before vxiod has told the result */
 
 /* ---- waiting ---- */
@@ -39,10 +44,40 @@ static bool verify_has_result(const Vx__Reply *reply)
 	       reply->io->finished[0]->verified != NULL;
 }
 
+/* Returns true if the pause has reached its full length. */
+static bool verify_pause(uint64_t began_ms)
+{
+	const uint64_t pause_ms = MIN(2 + (clock_ms() - began_ms) / VERIFY_PAUSE_FRACTION, VX_VERIFY_POLL_MS);
+
+	poll(NULL, 0, (int)pause_ms);
+	return pause_ms == VX_VERIFY_POLL_MS;
+}
+
+/* The next verification is refused until the end of this one is recorded. The result counts also if that takes long. */
+static void verify_wait_recorded(const struct tool_io *io, const Vx__Request *request, char **operand)
+{
+	const uint64_t began_ms = clock_ms();
+	Vx__Request question = *request;
+	bool waits = true;
+
+	request_set_verb(&question, VERB_vxvol_verified);
+	question.operand = operand;
+	question.n_operand = 2;
+	question.n_flag = question.n_attr = 0;
+	while (waits && !verify_pause(began_ms)) {
+		Vx__Reply *reply = NULL;
+
+		waits = client_query(&io->client, &question, &reply) == 0 && strcmp(reply->outcome, "waits") == 0;
+		proto_free(reply);
+	}
+}
+
 /* Until there is a result; *out_reply has it. */
 static int verify_wait(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply)
 {
 	char number[24], *operand[] = { request->operand[0], number };
+	const uint64_t began_ms = clock_ms();
+	bool has_waited_long = false;
 	unsigned int gone = 0;
 
 	snprintf(number, sizeof(number), "%" PRIu64, id_number(request->txid.data));
@@ -50,17 +85,20 @@ static int verify_wait(const struct tool_io *io, const Vx__Request *request, Vx_
 		int exit_code =
 			verify_ask(io, request, "vxvol", "verified", operand, 2, out_reply);
 
+		if (exit_code == 0 && verify_has_result(*out_reply) && strcmp((*out_reply)->outcome, "waits") == 0) {
+			verify_wait_recorded(io, request, operand);
+		}
 		if (exit_code != 0 || verify_has_result(*out_reply)) {
 			return exit_code;
 		}
-		gone = strcmp((*out_reply)->outcome, "waits") == 0 ? 0 : gone + 1;
+		gone = strcmp((*out_reply)->outcome, "waits") == 0 ? 0 : gone + has_waited_long;
 		vx__reply__free_unpacked(*out_reply, NULL);
 		*out_reply = NULL;
 		if (gone == VERIFY_GONE_TIMES) {
 			return complain(io->err, request->tool, SAY_VERIFY_LOST,
 					request->operand[0]);
 		}
-		poll(NULL, 0, VX_VERIFY_POLL_MS);
+		has_waited_long = verify_pause(began_ms);
 	}
 }
 

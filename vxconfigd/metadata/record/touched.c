@@ -11,7 +11,7 @@
 #include "base/model/record_list.h"
 #include "vxconfigd/metadata/record/revision.h"
 
-static bool touched_has(const struct touched *touched, uint64_t vol_rid)
+bool touched_has(const struct touched *touched, uint64_t vol_rid)
 {
 	for (size_t i = 0; i < touched->count; i++) {
 		if (touched->vol_rid[i] == vol_rid) {

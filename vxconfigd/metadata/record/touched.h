@@ -38,6 +38,8 @@ void touched_pick_indexed(const struct touched *touched, const Vx__Config *confi
  */
 void touched_excerpt(const struct touched *touched, const Vx__Config *config,
 		     const struct owner_index *index, Vx__Config *out_excerpt);
+/* Returns true if the volume is listed, whatever "all" says. */
+bool touched_has(const struct touched *touched, uint64_t vol_rid);
 /* Adds one volume. */
 void touched_volume(struct touched *touched, uint64_t vol_rid);
 void touched_free(Vx__Config *part);
