@@ -134,7 +134,7 @@ fuzz: build ## run libFuzzer on what vxiod reads from other nodes; FUZZ_SECONDS=
 		$(L)/libbase.a $(PKG_LIBS)
 	$(Q)cd $(B)/fuzz && ./export -max_total_time=$(or $(FUZZ_SECONDS),60) -max_len=16384 corpus
 
-soak: ## play days of production under Pacemaker, with a failure on each; DAYS=7 SEED=1, LOCAL=1
+soak: ## play days of production under Pacemaker, with a failure on each; DAYS=7 SEED=1, LOCAL=1, PRESSURE=1
 	+$(Q)$(again) lab-ready TEST_PACKAGES=@integrations
 	$(Q)DAYS=$(or $(DAYS),7) SEED=$(or $(SEED),1) tests/soak/test-soak.sh
 

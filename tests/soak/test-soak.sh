@@ -7,11 +7,12 @@
 # With LOCAL=1 the disks are inside the nodes. Then all nodes go into standby in turn, the cluster stops on every second day,
 # and only a failure may cost a full copy. SOAK_NODES="a b" plays it on two.
 # IO_WHILE_FENCING sets that key of vxha.conf. With SLOW_FENCING=SECONDS no fencing succeeds for so long after a loss.
+# With PRESSURE=1 the whole machine is short of CPU time and of free memory during the days. No daemon may count as hung.
 #
 #	group db:	pgbench -> PostgreSQL -> XFS -> data/db
 #	group files:	soak-writer -> ext4 with -o discard -> data/files
 # At the end a new, empty cluster restores the backups.
-# Rules: R12, R32, V9, V44, V77, V202.
+# Rules: R12, R29, R32, R56, V9, V44, V77, V202.
 # shellcheck disable=SC2016,SC2046,SC2086 # the nodes expand these, and lists are split on purpose
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../lab/testlib.sh"
@@ -49,7 +50,7 @@ clients_run() {
 	while [ -d "$WORK" ]; do
 		for node in $NODES; do
 			! on "$node" test -e /mnt/data/postmaster.pid ||
-				client "$node" pgbench -n -R 40 -T 3600 -b tpcb-like@9 -f /var/tmp/receipt.sql || true
+				client "$node" pgbench -n -R 40 -T 3600 -b tpcb-like@9 -f /var/lib/receipt.sql || true
 		done
 		sleep 1
 	done
@@ -148,7 +149,7 @@ cluster_build() {
 	wait_for 120 "Pacemaker starts the database" client a psql -Xc 'CREATE TABLE receipts (id bigserial PRIMARY KEY)'
 	check "pgbench makes its tables" client a pgbench -q -i
 	check "... and gets its script" on_all sh -c \
-		'printf "%s\n" "INSERT INTO receipts DEFAULT VALUES RETURNING id \gset" "\shell echo :id" >/var/tmp/receipt.sql'
+		'printf "%s\n" "INSERT INTO receipts DEFAULT VALUES RETURNING id \gset" "\shell echo :id" >/var/lib/receipt.sql'
 	: >"$WORK/committed"
 	clients_run >>"$WORK/committed" 2>/dev/null </dev/null &
 	writers_run >/dev/null 2>&1 </dev/null &
@@ -508,9 +509,37 @@ no_action_has_failed() {
 	! on "$1" grep -E "operation '(start|stop|monitor \()" $ALERTS | grep -Evi ': (ok|cancelled|.*degraded)'
 }
 
+# No day makes a daemon hang.
+no_daemon_was_killed() {
+	on "$1" cat /var/log/vxha/vxiod.log /var/log/vxha/vxclustd.log >"$WORK/daemons.log" &&
+		not grep -E 'vxiod kills it|hangs: no word' "$WORK/daemons.log"
+}
+
+pages_reclaimed() {
+	awk '/^pgsteal_file / { sum += $2 } /^pgsteal_proactive / { sum -= $2 } END { print sum }' /proc/vmstat
+}
+
+memory_is_short() {	# the kernel has reclaimed 1 GiB since the last time
+	local now
+
+	now=$(pages_reclaimed)
+	[ $(((now - reclaimed) * $(getconf PAGESIZE))) -gt $((1 << 30)) ] && reclaimed=$now
+}
+
+pressure_begins() {
+	reclaimed=$(pages_reclaimed)
+	check "vxclustd has real-time priority, and so the short limit" output_has SCHED_RR on a sh -c 'chrt -p "$(pidof vxclustd)"'
+	"$TREE/tests/soak/pressure" /var/tmp >/dev/null </dev/null &
+	wait_for 1800 "the free memory is used up" memory_is_short
+}
+
 audit() {
 	local node
 
+	for node in $NODES; do
+		check "no daemon of $node has counted as hung" no_daemon_was_killed "$node"
+	done
+	[ -z "${PRESSURE:-}" ] || check "memory was short during the day" memory_is_short
 	check_is "only the lost nodes were fenced, and once each" "$fencings" "$(fenced_sum)"
 	for node in $(others_of "$excused"); do
 		check "no resource action has failed on $node" no_action_has_failed "$node"
@@ -526,6 +555,7 @@ witness=a fencings=0 day=0
 cluster_build
 cluster_recovers
 backups_make
+[ -z "${PRESSURE:-}" ] || pressure_begins
 for day in $(seq "$DAYS"); do
 	echo "# day $day of seed $SEED"
 	excused=''
