@@ -95,6 +95,44 @@ static int target_check_closed(const struct backup_run *run, const char *target)
 	return exit_code;
 }
 
+/*
+ * Each node searches all its processes for each such question, so one question comes first for all
+ * targets. A volume with a link is left out: it could stop together with a source that it needs.
+ */
+static int targets_check_closed(const struct backup_run *run, const struct json_object *plan)
+{
+	struct words words = words_begin(run, "vxvol");
+	size_t count = 0;
+	int exit_code = 0;
+
+	words.is_quiet = true;
+	words_add(&words, "--dry-run");
+	words_add(&words, "-f");
+	words_add(&words, "stop");
+	FACT_FOR_EACH (item, plan, "volumes") {
+		const Vx__Vol *vol = reply_volume(run->reply, fact_text(item, "target"));
+
+		if (vol != NULL && vol->link == NULL) {
+			words_add(&words, "%s", vol->name);
+			count++;
+		}
+	}
+
+	const bool are_closed = count > 1 && words_run(run, &words, vxvol_run) == 0;
+
+	if (count <= 1) {
+		words_free(&words);
+	}
+	FACT_FOR_EACH (item, plan, "volumes") {
+		const Vx__Vol *vol = reply_volume(run->reply, fact_text(item, "target"));
+
+		if (exit_code == 0 && vol != NULL && (!are_closed || vol->link != NULL)) {
+			exit_code = target_check_closed(run, vol->name);
+		}
+	}
+	return exit_code;
+}
+
 static int target_check(const struct backup_run *run, const struct json_object *volume,
 			const char *target)
 {
@@ -123,7 +161,7 @@ static int target_check(const struct backup_run *run, const struct json_object *
 				      "or restore to a new name with VOLUME=NAME");
 		}
 	}
-	return target_check_closed(run, target);
+	return 0;
 }
 
 static int targets_check(struct backup_run *run, const struct json_object *plan,
@@ -137,7 +175,7 @@ static int targets_check(struct backup_run *run, const struct json_object *plan,
 				?: target_check(run, backup_volume(backup, fact_text(item, "name")),
 						fact_text(item, "target"));
 	}
-	return exit_code;
+	return exit_code ?: targets_check_closed(run, plan);
 }
 
 /* A damaged image of another volume does not keep this one from being restored. */
@@ -185,7 +223,6 @@ static int chains_open(struct backup_run *run, const struct json_object *plan,
 	return 0;
 }
 
-/* V203: no open follows the tag, so the volume is checked for earlier ones afterwards. */
 static int target_mark(const struct backup_run *run, const struct json_object *backup,
 		       const Vx__Vol *vol)
 {
@@ -195,7 +232,7 @@ static int target_mark(const struct backup_run *run, const struct json_object *b
 	if (exit_code != 0) {
 		(void)refuse(run, vol->name, "the configuration cannot record the restore");
 	}
-	return exit_code ?: target_check_closed(run, vol->name);
+	return exit_code;
 }
 
 static int target_prepare(struct backup_run *run, const struct json_object *backup,
@@ -239,6 +276,10 @@ static int targets_prepare(struct backup_run *run, const struct json_object *pla
 
 	FACT_FOR_EACH (item, plan, "volumes") {
 		exit_code = exit_code ?: target_prepare(run, backup, item, &target[item_index]);
+	}
+	/* V203: no open follows the tag, so the volumes are checked for earlier ones afterwards. */
+	if (exit_code == 0 && !run->is_dry) {
+		exit_code = targets_check_closed(run, plan);
 	}
 	FACT_FOR_EACH (item, run->is_dry ? NULL : plan, "volumes") {
 		exit_code = exit_code ?: target_drop_snapshots(run, item);

@@ -302,9 +302,14 @@ int words_run(const struct backup_run *run, struct words *words,
 	}
 	free(messages);
 	free(output);
+	words_free(words);
+	return exit_code;
+}
+
+void words_free(struct words *words)
+{
 	for (size_t i = 0; i < words->count; i++) {
 		free(words->word[i]);
 	}
 	free((void *)words->word);
-	return exit_code;
 }

@@ -80,6 +80,7 @@ int backup_snapshot_remove(const struct backup_run *run, const char *name);
 /* Begins a command line with the utility and the group. */
 struct words words_begin(const struct backup_run *run, const char *tool);
 __attribute__((format(printf, 2, 3))) void words_add(struct words *words, const char *format, ...);
+void words_free(struct words *words);
 /* Runs the utility in this process, drops its standard output, and frees the words. */
 int words_run(const struct backup_run *run, struct words *words,
 	      int (*utility)(const struct tool_io *io, int argc, char **argv));
