@@ -2,7 +2,7 @@
 #
 # The tests, the demo and the benchmarks; see tests/README.md.
 
-.PHONY: demo soak fuzz check check-ansible check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control bench-nodes \
+.PHONY: demo soak fuzz check check-ansible check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control bench-growth bench-nodes \
 	stage lab-ready released unit-programs test-programs tidy-flags
 
 ifneq ($(SAN),)
@@ -157,6 +157,9 @@ bench-san: build stage ## measure large volumes, a large disk group, instant sna
 
 bench-control: build stage $(B)/tests/vxsim ## measure transactions and reconfigurations in depth
 	$(Q)tests/bench/bench --only control
+
+bench-growth: build stage ## time every verb at a usual size and at ten times that; ROWS=REGEX selects some
+	$(Q)tests/bench/growth '$(ROWS)'
 
 bench-nodes: build stage ## measure a change and a join on 4, 16 and 32 nodes, and lose three nodes under writes
 	$(Q)for count in 4 16 32; do tests/bench/nodes $$count || exit; done
