@@ -114,6 +114,7 @@
 	X(R38_CLAIM, CORE, "a round in which I/O runs reserves no epoch", NULL) \
 	X(R38_RSTART, CORE, "an ordinary round stops all I/O", NULL) \
 	X(R38_QUORUM, CORE, "a node without quorum stops all I/O", NULL) \
+	X(R57_FENCED, CORE, "a node that is only shut out does not count as fenced", NULL) \
 	X(R38_RING, CORE, "shared volumes stop while a lost member is in totem's ring", NULL) \
 	X(R19_PRESENT, CORE, "who is made master is in the view", \
 	  "a membership event ends the round: who was in the view has said HELLO") \
@@ -266,6 +267,7 @@
 	X(V119_ZEROES, "a copy punches a hole only where all that it has read is zero") \
 	X(V120_AHEAD, "a resume point covers only regions that are copied") \
 	X(V120_DETACH, "a resume point ends when its plex misses a write") \
+	X(V178_KEEP, "a log that has missed a merge keeps the bits of the node's own slot") \
 	X(V112_UNREAD, "a node keeps the coarse bits that an unread log plex may have in its slot") \
 	X(V179_FULL, "marks that do not fit into the list are written as whole regions") \
 	X(V180_FOLD, "a merge names a new fine map") \
@@ -472,6 +474,16 @@
 	X(R39_SURVEY, "a node stops its I/O when it finds that others have gone on without it") \
 	X(V206_SHARED, "with the default setting, a volume that other nodes can write stops") \
 	X(V206_LOCAL, "a volume on exported disks stops during a fencing") \
+	X(V206_SAN, "a volume on shared disks goes on during a fencing, also in a group with exported disks") \
+	X(R57_CLOSE, "a provisional view closes after its last step") \
+	X(R57_HALF, "half of the configuration copies shut no node out") \
+	X(R57_SHARED, "a node is not shut out of a shared disk") \
+	X(R57_UNFENCED, "the volumes outside the scope wait until a node that is shut out is fenced") \
+	X(R57_SCOPE, "a provisional view resumes only the volumes of the scope") \
+	X(R57_OPEN, "a provisional view grants no first open of an exclusive volume") \
+	X(R57_SESSION, "a provisional view begins the sessions of the instant snapshots") \
+	X(R58_STALE, "a node that others may have gone on without reads no disabled group") \
+	X(V78_IGNORE, "a returning mirror without a proof is copied in full") \
 	X(V206_SUSPENDED, "a suspended volume stays so until the next view") \
 	X(V206_WINDOW, "a resync's window stays set during a fencing") \
 	X(V206_SOURCE, "during a fencing, a shared volume is read from its source") \

@@ -78,6 +78,8 @@
 #define VX_CHECK_MS 30000	  /* vxdctl check: > 2 x VX_DISK_ANSWER_MS + VX_IO_REPORT_MS */
 #define VX_CHECK_CONF_MS 5000	  /* ... then vxha.conf and the names of its disks */
 #define VX_FENCE_LOOK_MS 1000	  /* between two looks whether a fencing is under way */
+#define VX_PROVISIONAL_MS 2000	  /* R57: for so long a provisional view waits for the sessions of instant snapshots, */
+#define VX_PROVISIONAL_POLL_MS 5  /* ... and so often it looks */
 #define VX_FENCE_SURVEY_MS 2000	  /* R39: between two surveys while I/O goes on during a fencing */
 #define VX_FENCE_OVERDUE_MS 60000 /* Pacemaker's default stonith-timeout: after it a confirmation by hand is advised */
 #define VX_FENCE_STUCK_MS 90000	  /* a fencing under way for so long: its originator is gone */

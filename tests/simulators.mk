@@ -105,9 +105,6 @@ $(B)/lifesim/%.o: %.c $(PB)
 	$(call say,CC,$< (lifesim))
 	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -DVX_MUTANTS -MMD -MP -c -o $@ $<
 	$(if $(filter $<,$(LIFE_MAINS)),$(Q)objcopy --redefine-sym main=$(notdir $*)_main $@)
-# vxiod and vxconfigd each have a function of this name.
-$(B)/lifesim/libvolio.a: $(L)/libvolio.a
-	$(Q)mkdir -p $(@D) && objcopy --redefine-sym steps_run=iod_steps_run $< $@
-$(B)/tests/vxlifesim: $(LIFE_SRC:%.c=$(B)/lifesim/%.o) $(B)/lifesim/libvolio.a \
+$(B)/tests/vxlifesim: $(LIFE_SRC:%.c=$(B)/lifesim/%.o) $(L)/libvolio.a \
 		$(addprefix $(L)/lib,cmd.a vxconfigd.a cpg.a agent.a base.a)
 	$(call link,$(addprefix -Wl$(comma)--wrap=,$(LIFE_WRAP)) $(if $(SAN),,-lmimalloc))

@@ -71,6 +71,7 @@ static void adm_json_reconf(json_object *list, const Vx__Reconf *reconf)
 	json_add_number(item, "freeze_ms", reconf->freeze_ms);
 	json_add_number(item, "fence_ms", reconf->fence_ms);
 	json_add_number(item, "quorum_ms", reconf->quorum_ms);
+	json_add_number(item, "pause_ms", reconf->pause_ms);
 	json_add_number(item, "own_ms", reconf->own_ms);
 	json_add_bool(item, "done", reconf->done);
 

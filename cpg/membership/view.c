@@ -48,6 +48,7 @@ void view_stop_begin(struct view_core *core, struct view_effects *fx)
 
 void view_limit_io(struct view_core *core, enum view_io io, struct view_effects *fx)
 {
+	core->has_gone_on = core->has_gone_on && io != VIEW_IO_NONE;
 	if (io < core->io && core->state != VS_ABORTING) {
 		core->io = io;
 		core->stop = STOP_NOT;
@@ -100,7 +101,7 @@ static void view_member_left(struct view_core *core, const struct view_member *m
  * R38: what may go on beside the members that have left; VIEW_IO_NONE if none needs a fencing. A node
  * in totem's ring may still release its locks, although its failed writes can land (R16).
  */
-static enum view_io view_io_allowed(const struct view_core *core)
+enum view_io view_io_allowed(const struct view_core *core)
 {
 	enum view_io io = VIEW_IO_NONE;
 
@@ -125,11 +126,19 @@ static void view_lost(struct view_core *core, struct view_effects *fx)
 	if (core->settled) {
 		core->io = view_io_allowed(core);
 	}
-	view_limit_io(core, view_io_allowed(core), fx);
+	/* R57: the volumes of a provisional view may need the disks of this member. */
+	view_limit_io(core, core->view.provisional ? VIEW_IO_NONE : view_io_allowed(core), fx);
 	if (core->open) {
 		view_fx_mark(fx, "view %llx closed: a member left",
 			     (unsigned long long)core->view.epoch);
 	}
+	view_close(core, fx);
+}
+
+void view_await_fencing(struct view_core *core, struct view_effects *fx)
+{
+	core->io = view_io_allowed(core);
+	core->has_gone_on = true;
 	view_close(core, fx);
 }
 

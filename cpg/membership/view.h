@@ -29,7 +29,7 @@ struct view_member {
 	int32_t preference;
 	uint32_t proto_min, proto_max; /* protocol versions that it speaks (R21) */
 	bool leaving;		       /* it waits until it can leave (R19) */
-	bool claims; /* of a survey: it claimed an epoch; whether its view came about is not known (R5) */
+	bool claims; /* of a survey: it need not be a member, since it claimed an epoch (R5) or is unfenced (R57) */
 };
 
 enum view_how { VIEW_LOST, VIEW_CLEAN, VIEW_ABORTED }; /* as LeaveHow in the schema */
@@ -42,6 +42,7 @@ struct view_leaver {
 	uint64_t incarnation;
 	enum view_how how;
 	bool equal;  /* ... cleanly, and so were the plexes of volumes without a log (R12) */
+	bool unfenced; /* R57: it is only shut out of the disks, and may be running */
 	bool proven; /* off: an installed view says so; does not travel */
 };
 
@@ -65,6 +66,8 @@ struct view {
 	struct view_leaver leaver[2 * VX_NODES_MAX];
 	uint32_t joiner[VX_NODES_MAX];
 	bool unfolded; /* every member let its volumes go: nobody folds, leavers stay in the list */
+	bool provisional; /* R57: a leaver is unfenced, so the view closes after its last step */
+	bool outnumbered; /* R58: the leavers are enough to have made a provisional view of their own */
 	bool cold;     /* no member ever ran: nobody knows all who did not leave cleanly (R10) */
 };
 
@@ -193,6 +196,7 @@ struct view_event {
 	size_t durable_count;
 	const uint64_t *open_claim; /* SURVEYED: claimed, and no content of that epoch yet */
 	size_t open_claim_count;
+	bool can_shut_out; /* SURVEYED: the disks and the settings allow a provisional view (R57) */
 	uint32_t fenced; /* FENCED: node id; 0: all (fencing is off) */
 };
 
@@ -285,6 +289,7 @@ bool view_is_open(const struct view_core *core);	       /* port traffic counts (
 bool view_is_stored(const struct view_core *core);  /* its epoch is: clients may know it (R7) */
 bool view_is_settled(const struct view_core *core); /* the last step was reached: I/O runs */
 bool view_io_runs(const struct view_core *core);    /* R38: it has closed, and some volumes go on */
+enum view_io view_io_allowed(const struct view_core *core); /* R38: beside the members that are lost */
 bool view_has_run(const struct view_core *core);    /* it was settled once since it joined */
 /* STORE: to be on disk before the answer, and given back at the next JOIN. */
 void view_remembers(const struct view_core *core, struct view_memory *out_memory);

@@ -18,6 +18,38 @@ bool view_coord_present(const struct view_core *core, uint32_t nodeid, uint64_t 
 	return false;
 }
 
+bool view_coord_proven(const struct view_core *core, const struct view_leaver *leaver)
+{
+	return leaver->how != VIEW_LOST || leaver->proven ||
+	       view_coord_present(core, leaver->nodeid, 0) ||
+	       view_proof_fenced(core, leaver->nodeid, leaver->incarnation) || MUTANT(R6_PROOF);
+}
+
+size_t view_coord_survivors(const struct view_core *core)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < core->node_count; i++) {
+		count += core->hello[i].here && core->hello[i].ran;
+	}
+	return count;
+}
+
+static size_t view_count_leaving_nodes(const struct view *view)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < view->leaver_count; i++) {
+		size_t first = 0;
+
+		while (view->leaver[first].nodeid != view->leaver[i].nodeid) {
+			first++;
+		}
+		count += first == i;
+	}
+	return count;
+}
+
 static int view_seniority(const void *a, const void *b)
 {
 	const struct view_member *x = a, *y = b;
@@ -211,8 +243,10 @@ void view_coord_build(struct view_core *core)
 	qsort(next->member, next->member_count, sizeof(next->member[0]), view_seniority);
 	next->master = view_coord_master(core);
 	for (size_t i = 0; i < core->gone_count; i++) {
-		const struct view_leaver *leaver = &core->gone[i];
+		struct view_leaver *leaver = &core->gone[i];
 
+		leaver->unfenced = !view_coord_proven(core, leaver);
+		next->provisional = next->provisional || leaver->unfenced;
 		/* who was out of sight for a while never left: its map is its own (R4); the other
 		 * one of two that only claimed has none (R20) */
 		if (leaver->incarnation == 0) {
@@ -224,4 +258,5 @@ void view_coord_build(struct view_core *core)
 					VX_COUNT_OF(next->leaver), leaver);
 		}
 	}
+	next->outnumbered = view_count_leaving_nodes(next) > view_coord_survivors(core);
 }

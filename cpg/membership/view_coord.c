@@ -138,7 +138,7 @@ static void view_coord_collect(struct view_core *core)
 	memset(core->hello, 0, sizeof(core->hello));
 	core->gone_count = 0;
 	core->max_epoch = core->last_epoch;
-	core->surveyed = core->contested = core->coord_failed = false;
+	core->surveyed = core->contested = core->coord_failed = core->shut_out_failed = false;
 }
 
 void view_coord_followed(struct view_core *core, uint32_t round)
@@ -303,7 +303,7 @@ void view_coord_hello(struct view_core *core, const struct view_packet *packet,
 		const struct view_member *member = view_member_of(&packet->view, leaver.nodeid);
 
 		/* a view with this leaver was made and installed: it was proven off then (R5b) */
-		leaver.proven = member == NULL || member->incarnation != leaver.incarnation ||
+		leaver.proven = ((member == NULL || member->incarnation != leaver.incarnation) && !leaver.unfenced) ||
 				MUTANT(R6_LEFT);
 		view_coord_gone(core, &leaver);
 	}
@@ -318,14 +318,6 @@ void view_coord_hello(struct view_core *core, const struct view_packet *packet,
 }
 
 /* ---- survey, fencing, claim ---- */
-
-/* R6: is it proven that this leaver's I/O is over? */
-static bool view_coord_proven(const struct view_core *core, const struct view_leaver *leaver)
-{
-	return leaver->how != VIEW_LOST || leaver->proven ||
-	       view_coord_present(core, leaver->nodeid, 0) ||
-	       view_proof_fenced(core, leaver->nodeid, leaver->incarnation) || MUTANT(R6_PROOF);
-}
 
 static bool view_coord_all_proven(const struct view_core *core)
 {
@@ -397,6 +389,24 @@ static bool view_coord_is_cold(const struct view_core *core)
 	return true;
 }
 
+/* R57: returns true if a provisional view is due, because the unproven leavers can complete no write. */
+static bool view_coord_shuts_out(const struct view_core *core)
+{
+	size_t lost = 0;
+
+	for (size_t i = 0; i < core->gone_count; i++) {
+		if (view_coord_proven(core, &core->gone[i])) {
+			continue;
+		}
+		if (view_in_totem(core, core->gone[i].nodeid)) {
+			return false;
+		}
+		lost++;
+	}
+	return core->coord == VC_SURVEY && core->can_shut_out && !core->shut_out_failed && !core->has_gone_on &&
+	       lost > 0 && (view_coord_survivors(core) > lost || LIFE_MUTANT(R57_HALF));
+}
+
 void view_coord_judge(struct view_core *core, struct view_effects *fx)
 {
 	size_t waiting = 0;
@@ -405,7 +415,13 @@ void view_coord_judge(struct view_core *core, struct view_effects *fx)
 	if (!core->surveyed || (core->coord != VC_SURVEY && core->coord != VC_FENCE)) {
 		return;
 	}
-	for (size_t i = 0; i < core->gone_count; i++) {
+
+	const bool shuts_out = view_coord_shuts_out(core);
+
+	if (shuts_out) {
+		view_fx_mark(fx, "the lost members are shut out of the disks: a provisional view precedes their fencing");
+	}
+	for (size_t i = 0; i < core->gone_count && !shuts_out; i++) {
 		const struct view_leaver *leaver = &core->gone[i];
 
 		if (view_coord_proven(core, leaver)) {
@@ -513,6 +529,7 @@ void view_coord_surveyed(struct view_core *core, const struct view_event *event,
 		view_leaver_add(core->gone, &core->gone_count, VX_COUNT_OF(core->gone), &unknown);
 	}
 	core->surveyed = true;
+	core->can_shut_out = event->can_shut_out;
 	view_coord_judge(core, fx);
 }
 
@@ -528,6 +545,7 @@ void view_coord_claimed(struct view_core *core, const struct view_event *event,
 				event->max_epoch; /* a copy held a higher claim: go above it */
 		}
 		core->coord_failed = event->error != -VX_E_STALE;
+		core->shut_out_failed = core->shut_out_failed || core->next.provisional;
 		view_fx_mark(fx, "claim of the configuration copies failed: %s",
 			     event->reason != NULL ? event->reason : vx_strerror(event->error));
 		view_coord_set(core, VC_SURVEY);

@@ -16,6 +16,7 @@
  *             (open view)          |   (nobody to fence)        ^ |
  *                                  +----------------------------+ +-> SURVEY (a higher claim)
  *   RESURVEY -> HELLO: another view appeared
+ *   SURVEY -> CLAIM: also if the lost members are shut out, for a provisional view (R57)
  *   SURVEY, FENCE -> HELLO: I/O has gone on, and must stop before the claim (R38)
  *   VERIFY: only where two nodes have quorum each (R20); -> HELLO: the other one claims too
  *   any -> IDLE: membership event, another coordinator followed, abort
@@ -112,6 +113,7 @@ struct view_core {
 	enum view_stop stop;
 	uint64_t stop_token;
 	enum view_io io; /* R38: what the stops since the last settled view may have left running */
+	bool has_gone_on; /* R57: the provisional view has resumed its volumes, and nothing has stopped them */
 	bool hello_sent; /* in this round */
 	bool hello_said; /* since it joins */
 
@@ -126,6 +128,8 @@ struct view_core {
 	uint64_t max_epoch, survey_epoch;
 	bool surveyed;
 	bool coord_failed; /* its last survey or claim did */
+	bool can_shut_out; /* R57: as the survey has said */
+	bool shut_out_failed; /* in this round */
 
 	/* two_node (R20) */
 	uint32_t peer; /* the other node; 0: a majority is needed */
@@ -223,6 +227,8 @@ void view_freeze(struct view_core *core, struct view_effects *fx);
 void view_stop_begin(struct view_core *core, struct view_effects *fx);
 /* R38: stops again if more than that may be running. */
 void view_limit_io(struct view_core *core, enum view_io io, struct view_effects *fx);
+/* R57: closes a provisional view that has settled. The volumes that it has resumed go on. */
+void view_await_fencing(struct view_core *core, struct view_effects *fx);
 bool view_is_master(const struct view_core *core);
 
 /* view_switch.c */
@@ -296,6 +302,10 @@ void view_on_fenced(struct view_core *core, uint32_t nodeid, struct view_effects
 /* view_build.c */
 /* Did it say HELLO? incarnation 0: any. */
 bool view_coord_present(const struct view_core *core, uint32_t nodeid, uint64_t incarnation);
+/* R6: is it proven that this leaver's I/O is over? */
+bool view_coord_proven(const struct view_core *core, const struct view_leaver *leaver);
+/* Returns how many of those that have said HELLO have reached the last step of a view. */
+size_t view_coord_survivors(const struct view_core *core);
 void view_coord_build(struct view_core *core); /* into core->next */
 /* R21: who said HELLO and cannot be in the view that was built is told so. */
 void view_coord_refuse(struct view_core *core, struct view_effects *fx);

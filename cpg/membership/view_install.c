@@ -31,12 +31,16 @@ static void view_settle(struct view_core *core, struct view_effects *fx)
 {
 	core->step = STEP_NONE;
 	core->settled = core->was_settled = true;
-	core->left_count =
-		core->view.unfolded && !MUTANT(R10_UNFOLDED) ? core->left_count : 0; /* R10 */
-	core->word_count = 0;
+	if (!core->view.provisional) {
+		core->left_count = core->view.unfolded && !MUTANT(R10_UNFOLDED) ? core->left_count : 0; /* R10 */
+		core->word_count = 0;
+	}
 	core->switch_asked = (struct view_switch){ 0 };
 	view_fx_timer_cancel(fx, VT_JOIN);
 	view_fx(fx, FX_SETTLED);
+	if (core->view.provisional && !LIFE_MUTANT(R57_CLOSE)) {
+		view_await_fencing(core, fx);
+	}
 	view_leave_try(core, fx);
 	view_coord_consider(core, fx);
 }
@@ -70,6 +74,7 @@ static void view_install(struct view_core *core, const struct view *view, struct
 	core->self = *self;
 	core->last_epoch = view->epoch > core->last_epoch ? view->epoch : core->last_epoch;
 	core->io = VIEW_IO_NONE;
+	core->has_gone_on = false;
 	core->stop = STOP_NOT; /* asked anew by the next one; the gate is shut till the last step */
 	core->reconf_wanted = core->upgrade_wanted = false;
 	core->switching = (struct view_switch){ 0 };

@@ -129,7 +129,7 @@ bool view_proof_watches_self(const struct view_core *core)
 	return core->have_view && life != NULL && (life->state == LIFE_SEES || MUTANT(R6_SELF));
 }
 
-/* A view is installed: its members are watched. Its leavers are proven, others of no interest. */
+/* A view is installed: its members and unfenced leavers are watched. Its other leavers are proven. */
 void view_proof_install(struct view_core *core)
 {
 	size_t kept = 0;
@@ -137,8 +137,10 @@ void view_proof_install(struct view_core *core)
 	for (size_t i = 0; i < core->life_count; i++) {
 		const struct view_life *life = &core->life[i];
 		const struct view_member *member = view_member_of(&core->view, life->nodeid);
+		const struct view_leaver *leaver =
+			view_leaver_find(core->view.leaver, core->view.leaver_count, life->nodeid, life->incarnation);
 
-		if (life->incarnation == 0 ||
+		if (life->incarnation == 0 || (leaver != NULL && leaver->unfenced) ||
 		    (member != NULL &&
 		     (member->incarnation == life->incarnation || MUTANT(R6_LIFE)))) {
 			core->life[kept++] = *life;
@@ -146,7 +148,13 @@ void view_proof_install(struct view_core *core)
 	}
 	core->life_count = kept;
 	for (size_t i = 0; i < core->view.leaver_count; i++) {
-		view_life_over(core, &core->view.leaver[i]);
+		const struct view_leaver *leaver = &core->view.leaver[i];
+
+		if (leaver->unfenced && !MUTANT(R57_FENCED) && !LIFE_MUTANT(R57_UNFENCED)) {
+			view_proof_add(core, leaver->nodeid, leaver->incarnation);
+		} else {
+			view_life_over(core, leaver);
+		}
 	}
 	for (size_t i = 0; i < core->view.member_count; i++) {
 		const struct view_member *member = &core->view.member[i];

@@ -174,6 +174,7 @@ static void view_leaver_merge(struct view_leaver *to, const struct view_leaver *
 		to->incarnation = from->incarnation;
 	}
 	to->proven = !to_open && !from_open;
+	to->unfenced = to->unfenced || from->unfenced;
 	to->how = view_how_worse(to->how, from->how);
 	to->equal = to->equal && from->equal;
 }

@@ -110,7 +110,7 @@ static void node_cause(struct node *node, const struct view *view)
 	bool has_loss = false;
 
 	for (size_t i = 0; i < view->leaver_count && length < sizeof(cause); i++) {
-		has_loss |= view->leaver[i].how == VIEW_LOST;
+		has_loss |= view->leaver[i].how == VIEW_LOST && !view->provisional;
 		length += (size_t)snprintf(
 			cause + length, sizeof(cause) - length, "%s%s %s", length > 0 ? ", " : "",
 			node_name(node, view->leaver[i].nodeid), how[view->leaver[i].how]);
@@ -147,8 +147,9 @@ static void fx_install(struct node *node, const struct view *view)
 	for (size_t i = 0; i < view->leaver_count; i++) {
 		static const char *const how[] = { "lost", "clean", "aborted" };
 
-		log_notice("view=%llx node=%s left: %s", (unsigned long long)view->epoch,
-			   node_name(node, view->leaver[i].nodeid), how[view->leaver[i].how]);
+		log_notice("view=%llx node=%s left: %s%s", (unsigned long long)view->epoch,
+			   node_name(node, view->leaver[i].nodeid), how[view->leaver[i].how],
+			   view->leaver[i].unfenced ? ", and not fenced yet" : "");
 	}
 	node_lease_on_view(node);
 	node_client_view(node);
@@ -328,7 +329,7 @@ static void fx_ask(struct node *node, const struct view_effect *effect)
 }
 
 /* R38: a node that runs on after its fencing could read a detached plex, or write when it is unfenced. */
-static enum view_io node_io_allowed(const struct node *node)
+enum view_io node_io_allowed(const struct node *node)
 {
 	const char *setting = conf_get(node->conf, CONF_io_while_fencing);
 

@@ -55,7 +55,7 @@ struct node_work {
 	char reason[VX_REASON_MAX];
 	char progress[VX_REASON_MAX];
 	uint64_t max_epoch;
-	bool unclean, equal, io_runs;
+	bool unclean, equal, io_runs, can_shut_out;
 	enum view_io io; /* stop: what may go on (R38) */
 	struct view_member durable[VX_NODES_MAX];
 	size_t durable_count;
@@ -376,6 +376,8 @@ void node_work_start(struct node *node, const struct node_ask *ask, uint64_t tok
 		     const struct view *view);
 /* May a joiner that sees this take part (R22)? */
 /* Asks both clients to stop. vxiod may leave the volumes of that scope running. */
+/* R38: the volumes that this node's settings let go on during a fencing. */
+enum view_io node_io_allowed(const struct node *node);
 void node_work_stop(struct node *node, uint64_t token, enum view_io io);
 void node_work_admit(struct node *node, uint64_t token, const Vx__Look *look);
 void node_work_ack(struct node *node, enum node_client client, const Vx__StepAck *ack);

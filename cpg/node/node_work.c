@@ -5,6 +5,7 @@
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/process/daemon.h"
 #include "base/errors.h"
@@ -52,11 +53,15 @@ static void work_end(struct node_work *work)
 				    .unclean = ended.unclean,
 				    .equal = ended.equal,
 				    .io_runs = ended.io_runs,
+				    .can_shut_out = ended.can_shut_out && node_io_allowed(node) != VIEW_IO_NONE,
 				    .durable = ended.durable,
 				    .durable_count = ended.durable_count,
 				    .open_claim = ended.open_claim,
 				    .open_claim_count = ended.open_claim_count };
 
+	if (ended.io_runs) {
+		timeline_io_runs(&node->timeline);
+	}
 	node_event(node, &event);
 	if (ended.ask.event == VE_ABORTED && ended.error == 0) {
 		node->iod_clean = true;
@@ -301,7 +306,10 @@ static void work_start(struct node *node, const struct node_ask *ask, uint64_t t
 void node_work_start(struct node *node, const struct node_ask *ask, uint64_t token,
 		     const struct view *view)
 {
-	work_start(node, ask, token, view, NULL, VIEW_IO_NONE);
+	const bool resumes = ask->step == VX__STEP__STEP_RESUME;
+
+	work_start(node, ask, token, view, NULL,
+		   resumes ? MIN(view_io_allowed(node->core), node_io_allowed(node)) : VIEW_IO_NONE);
 }
 
 void node_work_stop(struct node *node, uint64_t token, enum view_io io)
@@ -376,6 +384,7 @@ void node_work_ack(struct node *node, enum node_client client, const Vx__StepAck
 		}
 		work->unclean = work->unclean || ack->unclean;
 		work->io_runs = work->io_runs || ack->io_runs;
+		work->can_shut_out = work->can_shut_out || ack->can_shut_out;
 		work->equal = work->equal || ack->equal; /* only vxiod says it */
 		work_take_durable(work, ack);
 		if (ack->look != NULL && work->look == NULL) {

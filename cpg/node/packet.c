@@ -76,8 +76,8 @@ int packet_decode(const void *data, size_t length, Vx__Cpg **out_msg)
 #define COPY(field) to->field = from->field;
 #define MEMBER_FIELDS(X) X(nodeid) X(nid) X(incarnation) X(joined_epoch) X(preference) \
 	X(proto_min) X(proto_max) X(leaving) X(claims)
-#define LEAVER_FIELDS(X) X(nodeid) X(nid) X(incarnation) X(equal)
-#define VIEW_FIELDS(X) X(epoch) X(master) X(protocol) X(cold) X(unfolded)
+#define LEAVER_FIELDS(X) X(nodeid) X(nid) X(incarnation) X(equal) X(unfenced)
+#define VIEW_FIELDS(X) X(epoch) X(master) X(protocol) X(cold) X(unfolded) X(provisional) X(outnumbered)
 #define HELLO_FIELDS(X) X(round) X(coordinator) X(member) X(let_go) X(ran) X(last_epoch) X(protocol) X(watched) X(io_runs)
 
 /* ---- from the schema to the view core ---- */

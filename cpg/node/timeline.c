@@ -33,6 +33,7 @@ void timeline_begin(struct timeline *line, const char *cause, uint64_t now_us, u
 
 	if (entry != NULL) {
 		entry->resumed_us = 0;
+		entry->paused_us = entry->paused_us ?: now_us;
 		entry->has_view = false;
 		timeline_step(line, STEP_STOP,
 			      now_us); /* started again: one freeze for the applications */
@@ -41,7 +42,7 @@ void timeline_begin(struct timeline *line, const char *cause, uint64_t now_us, u
 	entry = &line->entry[line->count++ % TIMELINE_LENGTH];
 	memset(entry, 0, sizeof(*entry));
 	entry->running = true;
-	entry->begin_us = now_us;
+	entry->begin_us = entry->paused_us = now_us;
 	entry->wall_ms = wall_ms;
 	entry->step_begin_us[STEP_STOP] = now_us;
 	snprintf(entry->cause, sizeof(entry->cause), "%s", cause);
@@ -54,6 +55,15 @@ void timeline_step(struct timeline *line, enum step step, uint64_t now_us)
 	if (entry != NULL) {
 		timeline_step_end(entry, now_us);
 		entry->step_begin_us[step] = now_us;
+	}
+}
+
+void timeline_io_runs(struct timeline *line)
+{
+	struct timeline_entry *entry = timeline_now(line);
+
+	if (entry != NULL) {
+		entry->paused_us = 0;
 	}
 }
 
@@ -151,6 +161,7 @@ static Vx__Reconf *timeline_report(const struct timeline *line, const struct tim
 	reconf->wall_ms = entry->wall_ms;
 	reconf->done = entry->done;
 	reconf->freeze_ms = (end_us - entry->begin_us) / 1000;
+	reconf->pause_ms = entry->paused_us != 0 ? (end_us - entry->paused_us) / 1000 : 0;
 	reconf->fence_ms = timeline_fence_ms(entry, now_us);
 	reconf->quorum_ms = timeline_quorum_us(line, entry, now_us) / 1000;
 	others_ms = reconf->fence_ms + reconf->quorum_ms;

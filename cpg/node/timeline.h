@@ -18,6 +18,7 @@ struct timeline_entry {
 	uint64_t epoch, wall_ms; /* when I/O was told to stop */
 	uint64_t begin_us, end_us;
 	uint64_t resumed_us; /* this node's I/O goes on, others may still be busy; 0: not yet */
+	uint64_t paused_us;  /* since when no volume goes on; 0: some do (R38) */
 	uint64_t quorum_us;	      /* of it: without quorum */
 	uint64_t step_us[STEP_COUNT]; /* length of each step */
 	uint64_t step_begin_us[STEP_COUNT];
@@ -34,6 +35,8 @@ struct timeline {
 
 void timeline_begin(struct timeline *line, const char *cause, uint64_t now_us, uint64_t wall_ms);
 void timeline_step(struct timeline *line, enum step step, uint64_t now_us);
+/* R38: the stop has left some volumes running. */
+void timeline_io_runs(struct timeline *line);
 /* A view is made. */
 void timeline_cause(struct timeline *line, const char *cause, bool has_loss);
 /* The step in which fencing is waited for; 0 where it turned out that nobody was lost: then that time is our own. */

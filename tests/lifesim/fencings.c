@@ -14,9 +14,11 @@
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/front.h"
 #include "tests/lifesim/host.h"
+#include "tests/lifesim/local.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
 #include "tests/lifesim/tally.h"
+#include "tests/lifesim/truth.h"
 
 #define VOLUMES_MAX 8
 #define NOTICE_US (3 * SECONDS)	    /* By then Corosync has reported the loss. */
@@ -91,6 +93,11 @@ void fencings_play_reunite(const struct step *step)
 	(void)step;
 	note_loss();
 	corosync_reunite();
+}
+
+void fencings_play_force_quorum(const struct step *step)
+{
+	corosync_expect_own_ring(step_host(step));
 }
 
 void fencings_play_break(const struct step *step)
@@ -264,6 +271,13 @@ static bool may_go_on(const struct host *host, size_t index)
 	return index == 0 && trial.holder != NULL ? host == trial.holder : setting_is("all");
 }
 
+static bool survivors_have(const struct model_volume *volume)
+{
+	const unsigned int disks = truth_disks_alive() & ~local_disks_of(trial.lost);
+
+	return !player_has(WITH_LOCAL) || (truth_share_of_copies(disks) > 0 && truth_copies(volume, disks) > 0);
+}
+
 static void check_waiting_hosts(void)
 {
 	for (size_t i = 0; i < trial.count * world.host_count; i++) {
@@ -280,7 +294,7 @@ static void check_waiting_hosts(void)
 				world_fail("FROZEN %s writes %s during the fencing", host->node,
 					   volume->vol->name);
 			}
-		} else if (evaluates(GO_ON, write != NULL && trial.is_idle &&
+		} else if (evaluates(GO_ON, write != NULL && trial.is_idle && survivors_have(volume) &&
 						    volume->vol->linked == 0 &&
 						    volume->vol->relayout == NULL) &&
 			   !io_succeeds(write)) {

@@ -430,8 +430,7 @@ static uint32_t draw_kinds(uint32_t allowed)
 /* The features of a SAN exclude local disks. */
 static uint64_t draw_head_features(uint64_t forced)
 {
-	const uint64_t of_san =
-		WITH_SITES | WITH_MOVES | WITH_REPAIRS | WITH_IOSHIP | WITH_FENCINGS;
+	const uint64_t of_san = WITH_SITES | WITH_MOVES | WITH_REPAIRS | WITH_IOSHIP;
 	uint64_t features = forced | (chance(25) ? WITH_RELAYOUT : 0);
 
 	if ((chance(25) && (forced & of_san) == 0) || (forced & WITH_LOCAL) != 0) {
@@ -467,6 +466,9 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	story.fault_percent = 3 + (unsigned int)random_below(FOR_FAULTS, 15);
 	head->features |= (story.kinds & 1u << FAULT_rival) != 0 ? WITH_TAKEOVER : 0;
 	head->hosts = 2 + below(HOSTS_MAX - 1);
+	if (is_local && (head->features & WITH_FENCINGS) != 0) {
+		head->hosts = HOSTS_MAX;
+	}
 	if ((head->features & (WITH_SITES | WITH_RELAYOUT | WITH_MOVES)) != 0) {
 		head->disks = DISKS_MAX;
 	} else {
@@ -483,7 +485,8 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	if (seed % 5 < 2) {
 		text_append(head->conf, sizeof(head->conf), "data_encryption = off\n");
 	}
-	if (seed % 4 == 3 && !is_local && (head->features & WITH_SHARED) != 0) {
+	/* On local disks only a majority goes on, and two hosts have none. */
+	if (seed % 4 == 3 && (!is_local || head->hosts == HOSTS_MAX) && (head->features & WITH_SHARED) != 0) {
 		head->features |= WITH_FENCINGS;
 	}
 	if ((head->features & WITH_FENCINGS) != 0) {

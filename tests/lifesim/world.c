@@ -128,6 +128,15 @@ void world_log(bool is_debug, const char *format, va_list args)
 	}
 }
 
+void world_debug(const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	world_log(true, format, args);
+	va_end(args);
+}
+
 void world_trace(const char *format, ...)
 {
 	va_list args;

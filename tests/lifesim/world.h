@@ -100,6 +100,8 @@ void world_step(void);
 void world_print(const char *text);
 __attribute__((format(printf, 2, 0))) void world_log(bool is_debug, const char *format,
 						     va_list args);
+/* Only with DEBUG=1. */
+__attribute__((format(printf, 1, 2))) void world_debug(const char *format, ...);
 __attribute__((format(printf, 1, 2))) void world_trace(const char *format, ...);
 /* Ends the run. The text begins with the name of the invariant. */
 __attribute__((noreturn, format(printf, 1, 2))) void world_fail(const char *format, ...);

@@ -163,7 +163,7 @@ struct sim_work {
 	int step;
 	bool wait_iod, wait_configd, prestop;
 	enum view_io io; /* of a stop: what may go on (R38) */
-	bool io_runs;
+	bool io_runs, can_shut_out;
 	uint32_t master; /* of a prestop: a switch (R19) */
 	int error;
 	uint64_t max_epoch;
@@ -323,6 +323,7 @@ struct sim_node {
 	bool power;
 	struct sim_process proc[PROC_COUNT];
 	uint32_t component; /* which nodes its network card reaches */
+	bool is_shut_out;   /* R30: the hosts of the disks have cut its connections, until its next HELLO */
 
 	/* Corosync (sim_net.c) */
 	int conf;
@@ -338,6 +339,7 @@ struct sim_node {
 	/* what its vxclustd was told last: its ring, and of which one whether it is quorate */
 	uint64_t told_ring, told_quorum_ring;
 	bool told_quorum;
+	uint32_t told_nodes; /* of that ring: bits, by node id */
 	struct net_input *inbox, *inbox_last;
 	bool pumping;
 
@@ -555,6 +557,8 @@ void configd_config_end(struct sim *sim, uint32_t node, int error);
 void configd_stop_look(struct sim *sim, uint32_t node);
 void configd_open_group(struct sim *sim, uint32_t node);
 /* sim_survey.c: ends configd->work */
+/* R57: returns true if the copies of this run lie on the disks of hosts, which shut a lost node out. */
+bool survey_has_exported_disks(const struct sim *sim);
 void survey_sim_run(struct sim *sim, uint32_t node, const struct sim_work *work);
 void takeover_run_try(struct sim *sim, uint32_t node);
 void adopt_view(struct sim *sim, uint32_t node, uint32_t from, const struct sim_cfg_msg *msg);

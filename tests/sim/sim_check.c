@@ -208,6 +208,9 @@ void check_runs(struct sim *sim, uint32_t node, uint32_t group)
 	const struct sim_content *now = &sim->node[node].configd.group[group].now;
 	struct sim_content *newest = &sim->newest[group];
 
+	if (sim->node[node].is_shut_out && now->epoch < newest->epoch) {
+		return; /* R57: it runs on in its old view, and reaches no disk. */
+	}
 	if (now->epoch < newest->epoch ||
 	    (now->epoch == newest->epoch && now->seq < newest->seq)) {
 		sim_fail(sim, "I2 node %u runs %#llx.%llu of group %u, %#llx.%llu was in use", node,

@@ -281,6 +281,7 @@ static void clustd_effect(struct sim *sim, uint32_t node, struct view_effect *ef
 			   sim->node[node].proto_max == SIM_PROTOCOL_MIN) {
 			return; /* an older program */
 		}
+		sim->node[node].is_shut_out &= effect->u.packet->type != VP_HELLO;
 		msg = sim_alloc(sim, sizeof(*msg));
 		msg->packet = sim_alloc(sim, sizeof(*msg->packet));
 		*msg->packet = *effect->u.packet;

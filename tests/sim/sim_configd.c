@@ -466,7 +466,7 @@ void configd_step(struct sim *sim, uint32_t node, const struct sim_work *work)
 		return;
 	}
 	clustd_ack(sim, node, false, work->serial, 0);
-	if (work->step == STEP_RESUME) {
+	if (work->step == STEP_RESUME && !work->view->provisional) {
 		configd->settled = true;
 		relay_sim_settled(sim, node);
 		request_sim_kick(sim, node);

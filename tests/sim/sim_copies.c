@@ -206,7 +206,8 @@ static void io_lands(struct sim *sim, uint32_t node, uint64_t arg, void *ptr)
 	if (!io->used || io->serial != arg >> 16) {
 		return; /* its process is gone */
 	}
-	io->error = shelf->trouble == SHELF_AWAY ||
+	sim->weak[group] |= sim->node[node].is_shut_out;
+	io->error = shelf->trouble == SHELF_AWAY || sim->node[node].is_shut_out ||
 				    (shelf->trouble == SHELF_FLAKY && sim_chance(sim, 40))
 			    ? -EIO
 			    : 0;
@@ -396,6 +397,7 @@ static Vx__Checkpoint *op_checkpoint(struct sim *sim, const struct sim_disk_task
 		member[i].nid = task->member[i].nid;
 		member[i].incarnation = task->member[i].incarnation;
 		member[i].joined_epoch = task->member[i].joined_epoch;
+		member[i].claims = task->member[i].claims;
 		checkpoint->durable[i] = &member[i];
 	}
 	return checkpoint;

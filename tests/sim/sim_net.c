@@ -79,6 +79,7 @@ static void net_pump(struct sim *sim, uint32_t node, uint64_t arg, void *ptr)
 	case INPUT_RING:
 		event.type = VE_RING;
 		n->told_ring = input->ring.seq;
+		n->told_nodes = input->members;
 		event.ring = input->ring;
 		event.nodeid = nodeid;
 		for (uint32_t i = 1; i <= sim->options.nodes; i++) {

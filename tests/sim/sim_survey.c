@@ -8,6 +8,7 @@
 struct survey {
 	uint32_t waiting;
 	int error;
+	bool is_provisional; /* R57: the claim must succeed in each group. */
 	struct sim_disk_task sum;
 };
 
@@ -36,12 +37,24 @@ static void survey_add_member(struct sim_disk_task *sum, const struct view_membe
 	}
 }
 
-/* R28 must not end a member that was never fenced. Here every fencing turns its node off. */
+bool survey_has_exported_disks(const struct sim *sim)
+{
+	return sim->options.seed % 5 == 3 && sim->options.nodes > 2;
+}
+
+static void survey_aborts(struct sim *sim, uint32_t node, uint64_t arg, void *ptr)
+{
+	(void)arg;
+	(void)ptr;
+	clustd_event(sim, node, &(struct view_event){ .type = VE_ABORT, .reason = "others went on without it" });
+}
+
+/* R28 must not end a member that was neither fenced nor shut out. Here every fencing turns its node off. */
 static void survey_check_member(struct sim *sim, uint32_t node, const struct sim_disk_task *task)
 {
 	const struct sim_configd *configd = &sim->node[node].configd;
 	const struct view_member *self = view_member_of(&configd->view, node);
-	bool is_listed = false;
+	bool is_listed = false, is_unfenced = false;
 
 	/* The core decides who is a member, because a paused vxconfigd of this model misses a leave. */
 	if (view_current(sim->node[node].clustd.core) == NULL || !configd->member || self == NULL ||
@@ -50,10 +63,15 @@ static void survey_check_member(struct sim *sim, uint32_t node, const struct sim
 		return;
 	}
 	for (size_t i = 0; i < task->durable_count; i++) {
-		is_listed |= task->durable[i].nodeid == node &&
-			     task->durable[i].incarnation == self->incarnation;
+		if (task->durable[i].nodeid == node && task->durable[i].incarnation == self->incarnation) {
+			is_listed = true;
+			is_unfenced |= task->durable[i].claims && survey_has_exported_disks(sim);
+		}
 	}
-	if (!is_listed) {
+	if (is_unfenced) {
+		((struct survey *)task->ptr)->error = -VX_E_STALE;
+		sim_later(sim, SIM_IPC_US, PROC_CLUSTD, node, survey_aborts, 0, NULL);
+	} else if (!is_listed) {
 		sim_fail(sim, "I31 node %u would take itself for fenced", node);
 	}
 }
@@ -75,7 +93,10 @@ static void on_group(struct sim *sim, uint32_t node, struct sim_disk_task *task)
 	for (size_t i = 0; i < task->open_claims.count; i++) {
 		open_claims_add(&sum->open_claims, task->open_claims.epoch[i]);
 	}
-	if (task->op == DISK_CLAIM && task->error == -VX_E_STALE) {
+	if (task->error != 0 || !configd->group[task->group].have || configd->group[task->group].disabled) {
+		sum->error = -VX_E_MINORITY; /* as survey_group_is_shut() */
+	}
+	if (task->op == DISK_CLAIM && task->error != 0 && (task->error == -VX_E_STALE || survey->is_provisional)) {
 		survey->error = task->error;
 	} else if ((task->error != 0 || sim->copies_old) && configd->claimed > configd->view.epoch) {
 		check_blind(sim, task->group, configd->claimed);
@@ -95,6 +116,10 @@ void survey_sim_run(struct sim *sim, uint32_t node, const struct sim_work *work)
 	survey->sum.generation = configd->generation;
 	survey->sum.token = work->serial;
 	configd->claimed = survey->sum.op == DISK_CLAIM ? work->view->epoch : configd->claimed;
+	survey->is_provisional = survey->sum.op == DISK_CLAIM && work->view->provisional;
+	for (uint32_t i = 1; i <= sim->options.nodes && work->event == VE_SURVEYED && survey_has_exported_disks(sim); i++) {
+		sim->node[i].is_shut_out |= (sim->node[node].told_nodes >> i & 1) == 0;
+	}
 	for (uint32_t group = sim->groups; group-- > 0;) {
 		const struct sim_group *own = &configd->group[group];
 		struct sim_disk_task *task = disk_task(sim, node, group, survey->sum.op);

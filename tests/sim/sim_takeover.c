@@ -143,6 +143,15 @@ static void takeover_store(struct sim *sim, uint32_t node, uint32_t group,
 	task->epoch = content.epoch;
 	task->member_count = configd->view.member_count;
 	memcpy(task->member, configd->view.member, sizeof(task->member));
+	for (size_t i = 0; i < configd->view.leaver_count; i++) { /* as takeover_checkpoint() */
+		const struct view_leaver *leaver = &configd->view.leaver[i];
+
+		if (leaver->unfenced) {
+			task->member[task->member_count++] = (struct view_member){
+				.nodeid = leaver->nodeid, .nid = leaver->nid, .incarnation = leaver->incarnation, .claims = true
+			};
+		}
+	}
 	task->shrinks = decision->shrinks;
 	task->done = on_stored;
 	if (MUTANT(T9_CHECKPOINT)) {
@@ -226,10 +235,10 @@ static bool takeover_unproven(const struct view *view, const struct sim_disk_tas
 {
 	for (size_t i = 0; i < task->durable_count; i++) {
 		const struct view_member *member = &task->durable[i];
+		const struct view_leaver *leaver =
+			view_leaver_find(view->leaver, view->leaver_count, member->nodeid, member->incarnation);
 
-		if (!view_has_member(view, member->nodeid) &&
-		    view_leaver_find(view->leaver, view->leaver_count, member->nodeid,
-				     member->incarnation) == NULL) {
+		if (!view_has_member(view, member->nodeid) && (leaver == NULL || leaver->unfenced)) {
 			return true;
 		}
 	}
@@ -250,7 +259,7 @@ static void on_read(struct sim *sim, uint32_t node, struct sim_disk_task *task)
 	struct sim_configd *configd = &sim->node[node].configd;
 	struct sim_group *own = &configd->group[task->group];
 	const struct takeover_disk disk = { .error = task->error,
-					    .blocking = task->blocking,
+					    .blocking = task->blocking && !configd->view.provisional,
 					    .content = task->has_content,
 					    .unproven = takeover_unproven(&configd->view, task),
 					    .unclaimed = task->claimed != configd->view.epoch,

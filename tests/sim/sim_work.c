@@ -15,6 +15,7 @@ void clustd_work_end(struct sim *sim, uint32_t node, struct sim_work *work)
 				    .error = ended.error,
 				    .equal = ended.event == VE_LEFT && sim->node[node].iod.equal,
 				    .io_runs = ended.io_runs,
+				    .can_shut_out = ended.can_shut_out,
 				    .max_epoch = ended.max_epoch,
 				    .durable = ended.durable,
 				    .durable_count = ended.durable_count,
@@ -84,6 +85,10 @@ static void iod_gets_step(struct sim *sim, uint32_t node, uint64_t serial, void 
 {
 	const struct sim_work *work = ptr;
 
+	if (work->step == STEP_RESUME && work->view->provisional) { /* R57: the volume is one that waits. */
+		clustd_ack(sim, node, true, serial, 0);
+		return;
+	}
 	if (!iod_goes_on(sim, node, work->io)) {
 		iod_step(sim, node, work->step, serial);
 		return;
@@ -188,7 +193,7 @@ static struct sim_work *work_of(struct sim *sim, uint32_t node, uint64_t serial)
 
 struct ack {
 	uint64_t serial;
-	bool from_iod, progress, io_runs;
+	bool from_iod, progress, io_runs, can_shut_out;
 	int error;
 	uint64_t max_epoch;
 	struct view_member durable[VX_NODES_MAX];
@@ -220,6 +225,7 @@ static void ack_arrives(struct sim *sim, uint32_t node, uint64_t arg, void *ptr)
 	}
 	work->open_claims = ack->open_claims;
 	work->io_runs |= ack->io_runs;
+	work->can_shut_out |= ack->can_shut_out;
 	if (work->event == VE_LEFT && ack->from_iod && work->error == 0) {
 		const struct view_event let_go = { .type = VE_LET_GO, .token = work->token };
 
@@ -272,6 +278,7 @@ void clustd_ack_survey(struct sim *sim, uint32_t node, const struct sim_disk_tas
 		memcpy(ack.durable, found->durable, sizeof(ack.durable));
 		ack.durable_count = found->durable_count;
 		ack.open_claims = found->open_claims;
+		ack.can_shut_out = survey_has_exported_disks(sim) && found->error == 0;
 	}
 	ack_send(sim, node, &ack);
 }

@@ -329,7 +329,7 @@ fencer_recovers_later() {
 	[ -n "${SLOW_FENCING:-}" ] || return 0
 	wait_for 60 "$victim is missed" output_has "^reconfig: " on "$witness" vxclustadm nodestate
 	sleep "$SLOW_FENCING"
-	if [ -z "$LOCAL" ] && [ "${IO_WHILE_FENCING:-}" != none ]; then
+	if [ "${IO_WHILE_FENCING:-}" != none ]; then
 		[ "$(node_of db-fs)" = "$victim" ] || wait_for 20 "the database commits meanwhile" receipts_exceed $(($(receipts | wc -l) + 4))
 		[ "$(node_of files-fs)" = "$victim" ] || wait_for 20 "files are written meanwhile" files_change
 	fi

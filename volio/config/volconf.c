@@ -81,6 +81,7 @@ static int volconf_disk(struct volconf_build *build, const Vx__Dm *dm, uint32_t 
 	if (disk == NULL) {
 		return volconf_refuse(build, -VX_E_NODISK, "is not reachable here: disk", dm->name);
 	}
+	conf->has_exported_disk |= dm->host[0] != '\0';
 	for (uint32_t i = 0; i < conf->disks; i++) {
 		if (conf->disk[i] == disk) {
 			*out_index = i;

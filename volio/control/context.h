@@ -54,9 +54,11 @@ void suspensions_lift(struct iod *iod, const char *dgid, bool all);
  * flight.
  */
 uint32_t stop_shared_volumes(struct iod *iod, Vx__IoScope scope, struct gather *gather);
+/* R57: resumes the volumes that a STOP with that scope will leave running. */
+void stop_resume_scope(struct iod *iod, Vx__IoScope scope);
 
 /* iosteps.c */
-void steps_run(struct cluster *cluster, const Vx__StepRun *run);
+void iosteps_run(struct cluster *cluster, const Vx__StepRun *run);
 void steps_lost(struct cluster *cluster); /* the connection to vxclustd is gone */
 void steps_poke(struct cluster *cluster);
 void steps_poke_later(struct cluster *cluster); /* from the loop */

@@ -7,7 +7,8 @@
  *            During a fencing some volumes go on, until a second STOP (V206)
  *   ROLE     only with exported disks: what other nodes sent before the view has landed, or never will (R31)
  *   RECOVER  the master, or its deputy, folds the maps of leavers that were not clean (V15)
- *   RESUME   recovery maps are read (V18), the gate opens, owned resyncs begin (V25)
+ *   RESUME   recovery maps are read (V18), the gate opens, owned resyncs begin (V25).
+ *            A provisional view resumes only the volumes that go on during the fencing (R57)
  *   LEAVE    waits until nothing is open, then everything is cleaned and removed (V16)
  *   ABORT    queued I/O fails, issued I/O is waited for, everything is removed (V8)
  *
@@ -25,6 +26,7 @@
 #include "base/timeouts.h"
 #include "base/bits.h"
 #include "volio/control/context.h"
+#include "volio/instant/instant.h"
 #include "volio/link/cluster_own.h"
 #include "volio/net/network.h"
 #include "volio/resync/fold.h"
@@ -196,10 +198,15 @@ static void stop_begin(struct cluster *cluster, Vx__IoScope scope)
 
 	cluster->gate_open = false;
 	cluster->live = false;
-	network_stop(cluster->iod->network);
+	if (!cluster_is_provisional(cluster) || scope == VX__IO_SCOPE__SCOPE_NONE) {
+		network_stop(cluster->iod->network);
+	}
 
 	const uint32_t running = stop_shared_volumes(cluster->iod, scope, &parts->gather);
 
+	if (running == 0 && cluster_is_provisional(cluster)) {
+		network_stop(cluster->iod->network);
+	}
 	if (running > 0) {
 		log_notice("I/O goes on during the fencing, on %u shared volume%s", running, running == 1 ? "" : "s");
 		cluster->step = VX__STEP__STEP_NONE;
@@ -356,12 +363,33 @@ static void resume_late(struct cluster *cluster)
 	gather_end(&parts->gather, 0, NULL);
 }
 
+/* V208: no session can begin once the provisional view has closed. */
+static void resume_await_sessions(void *ctx)
+{
+	struct cluster *cluster = ctx;
+
+	if (cluster->step != VX__STEP__STEP_RESUME || !cluster->step_waits) {
+		return;
+	}
+	if (instants_can_await_view(cluster->iod) || clock_ms() - cluster->resumed_ms >= VX_PROVISIONAL_MS ||
+	    LIFE_MUTANT(R57_SESSION)) {
+		step_done(cluster, 0, NULL);
+	} else {
+		loop_timer_set(cluster->iod->loop, &cluster->sessions, VX_PROVISIONAL_POLL_MS, resume_await_sessions, cluster);
+	}
+}
+
 static void resume_read(struct gather *gather)
 {
 	struct step_parts *parts = gather->ctx;
 	struct cluster *cluster = parts->cluster;
 
-	if (step_is_present(parts)) {
+	if (step_is_present(parts) && gather->error == 0 && cluster_is_provisional(cluster) && !LIFE_MUTANT(R57_SCOPE)) {
+		stop_resume_scope(cluster->iod, cluster->scope);
+		cluster->resumed_ms = clock_ms();
+		cluster->step_waits = true;
+		resume_await_sessions(cluster);
+	} else if (step_is_present(parts)) {
 		if (gather->error == 0) {
 			loop_timer_cancel(&cluster->grace);
 			cluster->gate_open = true;
@@ -606,7 +634,7 @@ static const char *view_obstacle(const struct cluster *cluster)
 	return NULL;
 }
 
-void steps_run(struct cluster *cluster, const Vx__StepRun *run)
+void iosteps_run(struct cluster *cluster, const Vx__StepRun *run)
 {
 	bool is_leave =
 		run->step == VX__STEP__STEP_LEAVE || run->step == VX__STEP__STEP_LEAVE_CANCEL;
@@ -616,6 +644,7 @@ void steps_run(struct cluster *cluster, const Vx__StepRun *run)
 	if (!is_leave) {
 		cluster->step = run->step;
 		cluster->serial = run->serial;
+		cluster->scope = run->io_scope;
 		cluster->step_waits = false;
 		cluster->left = UINT64_MAX;
 	}

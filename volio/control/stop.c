@@ -4,6 +4,7 @@
 #include "base/timeouts.h"
 #include "volio/control/context.h"
 #include "volio/instant/instant.h"
+#include "volio/link/cluster.h"
 #include "volio/resync/sync.h"
 #include "volio/volume/sole_writer.h"
 
@@ -22,9 +23,14 @@ static bool is_in_scope(const struct volume *whole, Vx__IoScope scope)
 	if (scope == VX__IO_SCOPE__SCOPE_NONE || whole->conf->store.id != 0 || whole->is_passive) {
 		return false;
 	}
-	return volume_has_no_other_writer(whole) ||
-	       (!whole->conf->exclusive &&
-		(scope == VX__IO_SCOPE__SCOPE_ALL || LIFE_MUTANT(V206_SHARED)));
+	if (!whole->conf->exclusive && (scope == VX__IO_SCOPE__SCOPE_ALL || LIFE_MUTANT(V206_SHARED))) {
+		return true;
+	}
+	/* R57: beside a node with exclusive write, an unfenced one may read its own, detached mirror. */
+	const bool may_have_reader = !whole->conf->exclusive && whole->group->activation == VX__ACTIVATION__ACT_EW &&
+				     cluster_is_provisional(whole->group->iod->cluster);
+
+	return volume_has_no_other_writer(whole) && !may_have_reader;
 }
 
 static bool serves_copies(const struct volume *whole)
@@ -35,14 +41,35 @@ static bool serves_copies(const struct volume *whole)
 
 static bool uses_data_link(const struct volconf *conf)
 {
-	return (conf->is_fss || volconf_has_remote_disk(conf)) && !LIFE_MUTANT(V206_LOCAL);
+	return conf->has_exported_disk || volconf_has_remote_disk(conf) || (conf->is_fss && LIFE_MUTANT(V206_SAN));
+}
+
+/* A write to any part of a layered volume may need the lost host, until a provisional view has detached its mirrors. */
+static bool awaits_detach(const struct volume *volume)
+{
+	const struct volume *whole = whole_of(volume);
+	const struct volume *part = NULL;
+
+	if (cluster_is_provisional(volume->group->iod->cluster) || LIFE_MUTANT(V206_LOCAL)) {
+		return false;
+	}
+	if (!whole->conf->layered) {
+		return uses_data_link(whole->conf);
+	}
+	LIST_FOREACH(part, &volume->group->volumes, link)
+	{
+		if (part->conf->upper_rid == whole->conf->rid && uses_data_link(part->conf)) {
+			return true;
+		}
+	}
+	return false;
 }
 
 /* A suspended volume may be the subject of a change that other nodes have applied (T5). */
-static bool can_go_on(const struct volume *volume)
+static bool can_go_on(const struct volume *volume, uint32_t ending_holds)
 {
-	return (volume->holds == 0 || LIFE_MUTANT(V206_SUSPENDED)) && !volume->leaving &&
-	       volconf_is_usable(volume->conf) && !uses_data_link(volume->conf);
+	return ((volume->holds & ~ending_holds) == 0 || LIFE_MUTANT(V206_SUSPENDED)) && !volume->leaving &&
+	       volconf_is_usable(volume->conf) && !awaits_detach(volume);
 }
 
 /* A load may bring another activation. And in a closed view nobody confirms an outage (V55). */
@@ -53,22 +80,23 @@ static bool group_must_stop(const struct iod_group *group)
 		!LIFE_MUTANT(V206_OUTAGE));
 }
 
-static uint32_t group_choose(struct iod_group *group, Vx__IoScope scope)
+static uint32_t group_choose(struct iod_group *group, Vx__IoScope wanted, uint32_t ending_holds)
 {
+	const Vx__IoScope scope = group_must_stop(group) ? VX__IO_SCOPE__SCOPE_NONE : wanted;
 	struct volume *volume = NULL;
 	uint32_t count = 0;
 
 	group->keeps_session = false;
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
-		volume->awaits_view = is_in_scope(whole_of(volume), scope) && can_go_on(volume);
+		volume->awaits_view = is_in_scope(whole_of(volume), scope) && can_go_on(volume, ending_holds);
 		count += volume->awaits_view && volume->conf->upper_rid == 0;
 		group->keeps_session |= volume->awaits_view && volume->conf->linked != 0;
 	}
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
 		volume->is_passive = !volume->awaits_view && group->keeps_session &&
-				     serves_copies(whole_of(volume)) && can_go_on(volume);
+				     serves_copies(whole_of(volume)) && can_go_on(volume, ending_holds);
 		volume->awaits_view = count > 0 && (volume->awaits_view || volume->is_passive);
 		volume->is_passive &= volume->awaits_view;
 	}
@@ -93,6 +121,35 @@ static void group_stop(struct iod_group *group, struct gather *gather)
 	}
 }
 
+/* A session of instant snapshots begins only if each node can read its stores (V133). */
+static void group_resume(struct iod_group *group, Vx__IoScope scope)
+{
+	struct volume *volume = NULL;
+
+	(void)group_choose(group, scope, VIO_HOLD_CLUSTER);
+	LIST_FOREACH(volume, &group->volumes, link)
+	{
+		if (!volume->awaits_view && serves_copies(whole_of(volume)) && can_go_on(volume, VIO_HOLD_CLUSTER)) {
+			volume->awaits_view = volume->is_passive = true;
+		}
+		if (volume->awaits_view) {
+			volume_release(volume, VIO_HOLD_CLUSTER);
+		}
+	}
+}
+
+void stop_resume_scope(struct iod *iod, Vx__IoScope scope)
+{
+	struct iod_group *group = NULL;
+
+	LIST_FOREACH(group, &iod->groups, link)
+	{
+		if (group->shared) {
+			group_resume(group, scope);
+		}
+	}
+}
+
 uint32_t stop_shared_volumes(struct iod *iod, Vx__IoScope scope, struct gather *gather)
 {
 	struct iod_group *group = NULL;
@@ -101,8 +158,7 @@ uint32_t stop_shared_volumes(struct iod *iod, Vx__IoScope scope, struct gather *
 	LIST_FOREACH(group, &iod->groups, link)
 	{
 		if (group->shared) {
-			count += group_choose(
-				group, group_must_stop(group) ? VX__IO_SCOPE__SCOPE_NONE : scope);
+			count += group_choose(group, scope, 0);
 		}
 	}
 	LIST_FOREACH(group, &iod->groups, link)

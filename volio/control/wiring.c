@@ -96,7 +96,7 @@ static void wiring_on_links(void *ctx, const Vx__DataLinks *links)
 }
 
 static const struct cluster_ops cluster_ops = {
-	.step = steps_run,
+	.step = iosteps_run,
 	.lost = steps_lost,
 	.poke = steps_poke,
 	.message = sync_receive,

@@ -6,6 +6,7 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "base/errors.h"
@@ -26,6 +27,8 @@
 #define DRL_ALL_SLOTS UINT32_MAX
 
 _Static_assert(VX_NODES_MAX == 32, "slots fit a word");
+
+#define HEAD_BYTES ((size_t)256 << 10) /* One transfer on the data link can carry it. */
 
 struct drl_block_id drl_disk_id(const struct volconf *conf, enum drl_kind kind, uint32_t slot, uint32_t index)
 {
@@ -110,7 +113,39 @@ bool drl_disk_transfer(struct drl_disk *log, uint32_t plex, uint64_t offset, voi
 static bool drl_disk_io(struct drl_disk *log, uint32_t plex, const struct drl_block_id *id,
 			uint8_t *block, bool write)
 {
-	return drl_disk_transfer(log, plex, drl_block_offset(id), block, VX_BLOCK, write);
+	const uint64_t offset = drl_block_offset(id);
+
+	log->heads = write ? NULL : log->heads;
+	if (log->heads != NULL && offset < log->heads->length[plex]) {
+		memcpy(block, log->heads->data + plex * HEAD_BYTES + offset, VX_BLOCK);
+		return true;
+	}
+	return drl_disk_transfer(log, plex, offset, block, VX_BLOCK, write);
+}
+
+/* A read that fails says nothing about the blocks that are needed, so they are then read one by one. */
+void drl_disk_read_heads(struct drl_disk *log, uint32_t slots, struct drl_heads *heads)
+{
+	const struct volconf *conf = log->conf;
+	const struct drl_block_id last =
+		drl_disk_id(conf, DRL_KIND_ACTIVE, 31 - (uint32_t)__builtin_clz(slots | 1), drl_map_blocks(conf->regions) - 1);
+	const uint32_t failed = log->failed, full = log->full;
+
+	heads->data = aligned_alloc(VX_BLOCK, conf->logs * HEAD_BYTES);
+	for (uint32_t plex = 0; plex < conf->logs && heads->data != NULL; plex++) {
+		const size_t length = layout_map(&conf->log[plex].layout, 0, MIN(drl_block_offset(&last) + VX_BLOCK, HEAD_BYTES)).length;
+
+		heads->length[plex] = drl_disk_transfer(log, plex, 0, heads->data + plex * HEAD_BYTES, length, false) ? length : 0;
+	}
+	log->failed = failed;
+	log->full = full;
+	log->heads = heads;
+}
+
+void drl_disk_free_heads(struct drl_disk *log, struct drl_heads *heads)
+{
+	log->heads = NULL;
+	free(heads->data);
 }
 
 /* One map of the log. A read adds to those of the bitmaps that are not NULL. */
@@ -150,6 +185,7 @@ static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id 
 				found = true;
 			}
 		}
+		log->heads = found ? log->heads : NULL;
 	}
 	log->uneven = log->uneven || uneven || !found || drl_block_is_list(best);
 	if (found) {
@@ -184,7 +220,7 @@ static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id 
 static bool drl_disk_has_header(struct drl_disk *log)
 {
 	struct drl_block_id id = drl_disk_id(log->conf, DRL_KIND_HEADER, 0, 0);
-	struct drl_disk look = { .conf = log->conf, .hung = log->hung, .rewrites_unreadable = log->rewrites_unreadable };
+	struct drl_disk look = { .conf = log->conf, .hung = log->hung, .heads = log->heads, .rewrites_unreadable = log->rewrites_unreadable };
 
 	drl_disk_read_block(&look, &id, &(struct drl_content){ 0 });
 	log->failed |= look.failed;
@@ -602,7 +638,7 @@ static int drl_disk_fold_unsaved(struct drl_disk *log, uint32_t slots, bool has_
 	return rc;
 }
 
-int drl_disk_fold(struct drl_disk *log, uint32_t slots, uint32_t *out_regions)
+static int drl_disk_merge(struct drl_disk *log, uint32_t slots, uint32_t *out_regions)
 {
 	uint32_t regions = log->conf->regions, found = 0;
 	uint64_t *map = bits_new(regions), *active = bits_new(regions);
@@ -656,5 +692,17 @@ int drl_disk_fold(struct drl_disk *log, uint32_t slots, uint32_t *out_regions)
 	}
 	free(map);
 	free(active);
+	return rc;
+}
+
+int drl_disk_fold(struct drl_disk *log, uint32_t slots, uint32_t *out_regions)
+{
+	struct drl_heads heads = { 0 };
+
+	drl_disk_read_heads(log, slots, &heads);
+
+	const int rc = drl_disk_merge(log, slots, out_regions);
+
+	drl_disk_free_heads(log, &heads);
 	return rc;
 }

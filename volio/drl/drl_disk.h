@@ -18,6 +18,12 @@
 
 #define DRL_GIVEN_UP UINT32_MAX /* in drl_disk.at */
 
+/* The start of each log plex. */
+struct drl_heads {
+	uint8_t *data;
+	size_t length[VX_PLEXES_MAX];
+};
+
 struct drl_disk {
 	const struct volconf *conf; /* with at least one log plex */
 	uint32_t hung;		    /* bit set of log plexes whose transfers fail at once (V54) */
@@ -28,6 +34,7 @@ struct drl_disk {
 	bool begins_maps;	    /* in: its change maps begin with this log, so nothing has changed yet */
 	bool rewrites_unreadable;   /* in: a read error makes the block damaged, and not the log plex failed (V14) */
 	uint32_t full;		    /* out: those of the failed log plexes whose thin pool is full (V62) */
+	struct drl_heads *heads;    /* NULL: each block is read from the disk */
 	_Atomic uint32_t at;	    /* bit of the log plex that has the worker's last transfer */
 	_Atomic uint32_t transfers; /* that it has begun */
 };
@@ -39,6 +46,13 @@ struct drl_block_id drl_disk_id(const struct volconf *conf, enum drl_kind kind, 
 /* These two work on one log plex, and return false after an I/O error. */
 bool drl_disk_transfer(struct drl_disk *log, uint32_t plex, uint64_t offset, void *data, size_t size, bool write);
 bool drl_disk_sync(struct drl_disk *log, uint32_t plex);
+
+/*
+ * Reads the maps up to those of these slots, in one transfer for each log plex. Later reads take their blocks from there,
+ * until the first write or invalid block. heads must be zeroed.
+ */
+void drl_disk_read_heads(struct drl_disk *log, uint32_t slots, struct drl_heads *heads);
+void drl_disk_free_heads(struct drl_disk *log, struct drl_heads *heads);
 
 /* Afterwards, in the main thread: a warning if something was corrupt. */
 void drl_disk_tell_damage(const struct drl_disk *log);

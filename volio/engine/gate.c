@@ -124,6 +124,17 @@ bool io_withdraw(struct io_request *request, int error)
 	return true;
 }
 
+/* V208: only transfers pass the gate of a passive volume. */
+static struct io_request *gate_next(const struct vio *vio)
+{
+	struct io_request *request = TAILQ_FIRST(&vio->gate);
+
+	while (request != NULL && vio->is_passive && request->transfer == NULL) {
+		request = TAILQ_NEXT(request, link);
+	}
+	return request;
+}
+
 /* Lets go what waits, in order. A request may close the gate again by what it calls. */
 static void gate_open(struct vio *vio)
 {
@@ -137,7 +148,7 @@ static void gate_open(struct vio *vio)
 		vio->retry = false;
 		io_retry_parked(vio);
 	}
-	while (vio->hold == 0 && !vio->is_passive && vio->dead == 0 && (request = TAILQ_FIRST(&vio->gate)) != NULL) {
+	while (vio->hold == 0 && vio->dead == 0 && (request = gate_next(vio)) != NULL) {
 		TAILQ_REMOVE(&vio->gate, request, link);
 		io_start(request);
 	}
@@ -213,7 +224,8 @@ void gate_run_release(struct lane_call *call)
 	if ((call->bits & VIO_HOLD_CLUSTER) != 0) {
 		vio->parked_before_view = !TAILQ_EMPTY(&vio->parked);
 		io_restart_waits(vio);
-		vio->awaits_view = vio->reads_source = vio->is_passive = false;
+		vio->awaits_view = vio->reads_source = false;
+		vio->is_passive = call->result != 0;
 		if (volconf_has_remote_disk(vio->conf) && !LIFE_MUTANT(V213_RETRY)) {
 			distrust_forget_connections(vio);
 		}

@@ -9,7 +9,7 @@
 /* Puts the holds call->bits; ends with 0 when nothing is in flight, -ECANCELED if they were
  * released before. */
 void gate_run_hold(struct lane_call *call);
-/* Takes the holds call->bits away; the last one lets the queue go. */
+/* Takes the holds call->bits away; the last one lets the queue go. With call->result, only transfers pass (R57). */
 void gate_run_release(struct lane_call *call);
 /* V206: the view has closed, and the volume goes on as call->bits say. */
 enum gate_await { AWAIT_READS_SOURCE = 1 << 0, AWAIT_PASSIVE = 1 << 1 };

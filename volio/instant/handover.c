@@ -108,7 +108,7 @@ bool handover_on_request(struct store *head, uint32_t nodeid)
 	return true;
 }
 
-/* On local disks no volume goes on during a fencing. */
+/* On local disks a volume goes on during a fencing only after a provisional view (R57). */
 static bool family_has_own_origin(const struct store *head)
 {
 	const struct cow_links *links = &head->instant->links;
@@ -120,7 +120,8 @@ static bool family_has_own_origin(const struct store *head)
 				? instant_volume(head->instant, link_origin(link))
 				: NULL;
 
-		if (origin != NULL && !origin->conf->is_fss &&
+		if (origin != NULL &&
+		    (!origin->conf->has_exported_disk || cluster_is_provisional(head->instant->iod->cluster)) &&
 		    origin->group->activation != VX__ACTIVATION__ACT_RO &&
 		    volume_has_no_other_writer(origin)) {
 			return true;

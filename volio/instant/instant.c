@@ -359,6 +359,22 @@ void instant_on_deferral(struct lane_call *call)
 	waiter_add(instant_get(volume->group), deferral_request(call));
 }
 
+bool instants_can_await_view(struct iod *iod)
+{
+	bool are_running = true;
+
+	for (struct instant *instant = LIST_FIRST(&iod->instants->all); instant != NULL;
+	     instant = LIST_NEXT(instant, entry)) {
+		const struct iod_group *group = iod_group(iod, instant->dgid);
+
+		if (group != NULL && group->keeps_session) {
+			handover_claim(instant);
+			are_running &= instant_is_running(instant);
+		}
+	}
+	return are_running;
+}
+
 void instants_on_stop(struct iod *iod)
 {
 	for (struct instant *instant = LIST_FIRST(&iod->instants->all); instant != NULL;

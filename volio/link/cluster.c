@@ -174,6 +174,11 @@ bool cluster_is_live(const struct cluster *cluster)
 	return cluster->live;
 }
 
+bool cluster_is_provisional(const struct cluster *cluster)
+{
+	return cluster->view != NULL && cluster->view->provisional;
+}
+
 bool cluster_all_hear(const struct cluster *cluster)
 {
 	return cluster->live && cluster->hears + 1 == UINT64_C(1) << cluster->view->n_member;
@@ -378,6 +383,7 @@ void cluster_free(struct cluster *cluster)
 		loop_timer_cancel(&cluster->progress);
 		loop_timer_cancel(&cluster->grace);
 		loop_timer_cancel(&cluster->poke);
+		loop_timer_cancel(&cluster->sessions);
 		ipc_client_destroy(cluster->client);
 		cluster_set_view(cluster, NULL);
 		free(cluster);

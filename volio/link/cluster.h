@@ -61,6 +61,8 @@ bool cluster_is_joiner(const Vx__View *view, uint32_t nodeid);
 bool cluster_has_joiners(const struct cluster *cluster);
 /* Returns true from a view until its STOP. */
 bool cluster_is_live(const struct cluster *cluster);
+/* R57: returns true from a provisional view until the next one. */
+bool cluster_is_provisional(const struct cluster *cluster);
 /* Is the view open, and does the vxiod of each member hear what is said on port v? */
 bool cluster_all_hear(const struct cluster *cluster);
 /* Name of a member, "?" if there is none with that id. */

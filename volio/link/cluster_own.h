@@ -28,12 +28,14 @@ struct cluster {
 	/* the step that runs; a newer one takes its place */
 	Vx__Step step;
 	uint64_t serial;
+	Vx__IoScope scope;
+	uint64_t resumed_ms; /* R57: when a provisional view has resumed its volumes */
 	bool step_waits; /* its parts ended, it waits for steps_poke() */
 	enum leave_state leave;
 	uint64_t leave_serial;
 	char told[VX_REASON_MAX]; /* who has what open, as told last while leaving */
 	uint64_t left;		  /* what the step still waited for when progress was told last */
-	struct loop_timer progress, grace, poke;
+	struct loop_timer progress, grace, poke, sessions;
 };
 
 /* LEAVE is done. unclean: what was removed needs recovery (V16); differs: a volume without a log

@@ -129,6 +129,9 @@ static void openings_go_on(struct volume *volume)
 		return;
 	}
 	exclusive_want(&volume->exclusive);
+	if (volume->conf->exclusive && cluster_is_provisional(volume->group->iod->cluster) && !LIFE_MUTANT(R57_OPEN)) {
+		return; /* R57: the unfenced node may have it open. */
+	}
 	if (volume->exclusive.state == EXCLUSIVE_WANTED && cluster_all_hear(volume->group->iod->cluster)) {
 		opening_ask(volume);
 	}

@@ -525,12 +525,16 @@ void volume_hold(struct volume *volume, enum vio_hold hold, struct gather *gathe
 	volume_call(volume, gate_run_hold, holds, 0, gather);
 }
 
+/* The applications of a layered volume wait at its own gate. */
+static bool gate_is_passive(const struct volume *volume)
+{
+	return volume->is_passive && volume->conf->upper_rid == 0;
+}
+
 void volume_await_view(struct volume *volume, bool reads_source)
 {
-	/* The applications of a layered volume wait at its own gate. */
-	const bool is_passive = volume->is_passive && volume->conf->upper_rid == 0;
-
-	volume_call(volume, gate_run_await_view, (reads_source ? AWAIT_READS_SOURCE : 0) | (is_passive ? AWAIT_PASSIVE : 0), 0, NULL);
+	volume_call(volume, gate_run_await_view,
+		    (reads_source ? AWAIT_READS_SOURCE : 0) | (gate_is_passive(volume) ? AWAIT_PASSIVE : 0), 0, NULL);
 }
 
 void volume_release(struct volume *volume, enum vio_hold hold)
@@ -538,7 +542,7 @@ void volume_release(struct volume *volume, enum vio_hold hold)
 	if ((volume->holds & hold) != 0) {
 		volume->holds &= ~(uint32_t)hold;
 		volume->is_saved &= hold != VIO_HOLD_TXN;
-		volume_call(volume, gate_run_release, hold, 0, NULL);
+		volume_call(volume, gate_run_release, hold, gate_is_passive(volume), NULL);
 		if (volume->holds == 0) {
 			volume_ops(volume)->resumed(volume);
 		}

@@ -46,7 +46,11 @@ static void maps_run(struct worker_job *job)
 {
 	struct maps_read *read = (struct maps_read *)job;
 	struct drl_recovery recovery;
+	struct drl_heads heads = { 0 };
 
+	if (read->first) {
+		drl_disk_read_heads(&read->disk, 1u << read->slot, &heads);
+	}
 	drl_recovery_read(&read->disk, &recovery);
 	bits_or(read->recover, recovery.map, read->conf->regions);
 	read->recover_sequence = recovery.sequence;
@@ -60,6 +64,11 @@ static void maps_run(struct worker_job *job)
 	if (read->first && read->has_departed_changes && read->disk.failed != 0 && !MUTANT(V112_UNREAD)) {
 		changes_add_other(&read->changes, &recovery.changes);
 	}
+	/* V178: so it is with its marks, until that log plex is detached. */
+	if (read->first && read->disk.failed != 0 && !MUTANT(V178_KEEP)) {
+		bits_or(read->active, recovery.map, read->conf->regions);
+	}
+	drl_disk_free_heads(&read->disk, &heads);
 	drl_recovery_free(&recovery);
 	if (read->lacking != NULL) {
 		drl_disk_read_lacking(&read->disk, read->lacking);

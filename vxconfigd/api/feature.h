@@ -18,6 +18,7 @@
 	X(NEW_SPACE, 28, "the zeroing of new space") \
 	X(COPY_CAUSES, 28, NULL) \
 	X(MESSAGE_PARTS, 28, NULL) \
+	X(SHUT_OUT, 28, NULL) \
 	X(MANAGED_IMPORT, 28, NULL)
 
 enum feature {

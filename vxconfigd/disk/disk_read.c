@@ -65,6 +65,23 @@ static bool label_read_identify(struct disk *disk, const struct disk_io *io)
 }
 
 /* In a worker thread: fills the disk. */
+#define HEAD_BLOCKS (HEARTBEAT_BLOCK + HEARTBEAT_BLOCKS)
+
+/* Reads the label and the heartbeat in one transfer. A bad sector between them must hide neither. */
+static int label_read_head(struct disk_io *io, uint8_t *blocks, bool *out_has_heartbeat)
+{
+	*out_has_heartbeat = disk_io_read(io, 0, HEAD_BLOCKS, blocks) == 0;
+	if (*out_has_heartbeat) {
+		return 0;
+	}
+
+	const int error = disk_io_read(io, 0, LABEL_BLOCKS, blocks);
+
+	*out_has_heartbeat = error == 0 && disk_io_read(io, HEARTBEAT_BLOCK, HEARTBEAT_BLOCKS,
+							blocks + (size_t)HEARTBEAT_BLOCK * VX_BLOCK) == 0;
+	return error;
+}
+
 static void label_read_run(struct worker_job *job)
 {
 	struct label_read *read = (struct label_read *)job;
@@ -73,6 +90,7 @@ static void label_read_run(struct worker_job *job)
 	struct disk_io *io = NULL;
 	const bool is_remote = path_is_remote(disk->path);
 	struct remote_path remote;
+	bool has_heartbeat = false;
 	uint8_t *blocks;
 
 	disk->target = is_remote ? proto_string(disk->path) : realpath(disk->path, NULL);
@@ -82,7 +100,7 @@ static void label_read_run(struct worker_job *job)
 		disk_fail(disk, -EINVAL, "is a volume of vxha, or lies on one");
 		return;
 	}
-	blocks = aligned_alloc(VX_BLOCK, LABEL_BLOCKS * VX_BLOCK);
+	blocks = aligned_alloc(VX_BLOCK, (size_t)HEAD_BLOCKS * VX_BLOCK);
 	if (blocks == NULL) {
 		abort();
 	}
@@ -94,7 +112,7 @@ static void label_read_run(struct worker_job *job)
 		memcpy(disk->udid, io->udid, sizeof(disk->udid));
 		disk->error = disk_excluded_has(read->excluded, disk->udid)
 				      ? DISK_ERROR_OFFLINE
-				      : disk_io_read(io, 0, LABEL_BLOCKS, blocks);
+				      : label_read_head(io, blocks, &has_heartbeat);
 		if (disk->error == DISK_ERROR_OFFLINE) {
 			disk_fail(disk, disk->error, "is offline");
 		} else if (disk->error != 0) {
@@ -120,12 +138,11 @@ static void label_read_run(struct worker_job *job)
 		disk_salvage_ids(io, disk);
 	}
 	disk->read_label = disk->label;
-	_Static_assert(HEARTBEAT_BLOCKS <= LABEL_BLOCKS,
-		       "the heartbeat is read into the label's buffer");
-	if (disk->error == 0 && disk->label.dgid[0] != '\0' &&
-	    disk_io_read(io, HEARTBEAT_BLOCK, HEARTBEAT_BLOCKS, blocks) == 0) {
-		disk->heartbeat = heartbeat_decode(blocks, disk->label.diskid);
-		heartbeat_decode_peers(blocks, disk->label.diskid, &disk->heartbeat_peers);
+	if (disk->error == 0 && disk->label.dgid[0] != '\0' && has_heartbeat) {
+		const uint8_t *pair = blocks + (size_t)HEARTBEAT_BLOCK * VX_BLOCK;
+
+		disk->heartbeat = heartbeat_decode(pair, disk->label.diskid);
+		heartbeat_decode_peers(pair, disk->label.diskid, &disk->heartbeat_peers);
 	}
 	if (disk->error == 0 && disk->label.dgid[0] != '\0') {
 		(void)disk_io_read_lease(io, disk_label_lease_block(&disk->label.layout),

@@ -16,6 +16,7 @@
 
 #define RESERVE_BLOCKS 32 /* D59: the least, of each body and of the journal */
 
+#define HEAD_BLOCKS 6 /* label, claims and headers, where this release puts them */
 #define JOURNAL_FIRST_BLOCKS 4 /* after a checkpoint it is empty, or short */
 #define JOURNAL_READ_BLOCKS 64
 
@@ -270,10 +271,10 @@ static int image_label(struct copy_image *image, const struct copy_reader *reade
 		       const char *diskid, uint8_t *blocks, char *out_reason)
 {
 	struct disk_label_turn turn;
-	int rc = reader->read(reader->ctx, 0, LABEL_BLOCKS, blocks);
+	int rc = reader->read(reader->ctx, 0, HEAD_BLOCKS, blocks);
 
 	if (rc != 0) {
-		return image_fail(out_reason, rc, "cannot read the label: %s", vx_strerror(rc));
+		return image_fail(out_reason, rc, "cannot read the label and the headers: %s", vx_strerror(rc));
 	}
 	rc = disk_label_pick(blocks, &image->label, &turn, out_reason);
 	if (rc == -VX_E_NOTFOUND) {
@@ -295,20 +296,30 @@ static int image_label(struct copy_image *image, const struct copy_reader *reade
 	return 0;
 }
 
+/* Finds two blocks in the head, or reads them into the room behind it. */
+static int image_pair(const struct copy_reader *reader, uint8_t *head, uint32_t block, uint8_t **out_blocks)
+{
+	const bool is_in_head = block <= HEAD_BLOCKS - 2;
+
+	*out_blocks = head + (size_t)(is_in_head ? block : HEAD_BLOCKS) * VX_BLOCK;
+	return is_in_head ? 0 : reader->read(reader->ctx, block, 2, *out_blocks);
+}
+
 /* Everything behind the label. */
 static int image_content(struct copy_image *image, const struct copy_reader *reader,
-			 const char *dgid, uint8_t *blocks, char *out_reason)
+			 const char *dgid, uint8_t *head, char *out_reason)
 {
 	const struct private_layout *layout = &image->place.layout;
 	const char *what = "claim";
-	int rc = reader->read(reader->ctx, layout->claim_block, 2, blocks);
+	uint8_t *blocks = NULL;
+	int rc = image_pair(reader, head, layout->claim_block, &blocks);
 
 	if (rc == 0) {
 		rc = image_claims(image, dgid, blocks);
 	}
 	if (rc == 0) {
 		what = "checkpoint";
-		rc = reader->read(reader->ctx, layout->header_block, 2, blocks);
+		rc = image_pair(reader, head, layout->header_block, &blocks);
 	}
 	if (rc == 0) {
 		rc = image_checkpoint(image, reader, dgid, blocks);
@@ -327,7 +338,7 @@ int copy_image_read(const struct copy_reader *reader, const char *dgid, const ch
 		    struct copy_image **out_image, char *out_reason)
 {
 	struct copy_image *image = calloc(1, sizeof(*image));
-	uint8_t *blocks = aligned_alloc(VX_BLOCK, 2 * VX_BLOCK);
+	uint8_t *blocks = aligned_alloc(VX_BLOCK, (HEAD_BLOCKS + 2) * VX_BLOCK);
 	int rc = -ENOMEM;
 
 	if (image == NULL || blocks == NULL) {

@@ -315,7 +315,7 @@ static bool cview_names(const Vx__View *view, const Vx__Member *life)
 	for (size_t i = 0; view != NULL && i < view->n_leaver; i++) {
 		if (view->leaver[i]->nodeid == life->nodeid &&
 		    view->leaver[i]->incarnation == life->incarnation) {
-			return true;
+			return !view->leaver[i]->unfenced;
 		}
 	}
 	return cview_member(view, life->nodeid) != NULL; /* R4: its HELLO is the proof */

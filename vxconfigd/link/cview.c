@@ -86,6 +86,11 @@ bool cview_is_joiner(const Vx__View *view, uint32_t nodeid)
 	return false;
 }
 
+bool cview_is_provisional(const struct cview *cluster)
+{
+	return cluster->view != NULL && cluster->view->provisional;
+}
+
 bool cview_is_master(const struct cview *cluster)
 {
 	return cluster->member && cluster->view->master == cluster->self;

@@ -56,6 +56,7 @@ void cview_clear(struct cview *cluster);
 const Vx__Member *cview_member(const Vx__View *view, uint32_t nodeid); /* NULL: not in it */
 bool cview_is_joiner(const Vx__View *view, uint32_t nodeid);
 bool cview_is_master(const struct cview *cluster);
+bool cview_is_provisional(const struct cview *cluster); /* R57 */
 /* Returns true if the view has settled, and this vxconfigd need not wait for the next one. */
 bool cview_is_settled(const struct cview *cluster);
 struct peer *cview_peer(struct cview *cluster, uint32_t nodeid); /* NULL: no member */

@@ -370,6 +370,7 @@ static void pass_on_reports(void *ctx, const Vx__Reply *reports)
 		evidence.covered_ms = MAX(evidence.covered_ms, plex_volume(config, plex)->maps != 0
 								       ? heal->held_ms
 								       : heal->members_ms);
+		evidence.covered_ms = LIFE_MUTANT(V78_IGNORE) ? 0 : evidence.covered_ms;
 		if (!pass_prove(pass, config, plex, &evidence)) {
 			pass->failed_count = 0; /* The next pass records the rest. */
 		}

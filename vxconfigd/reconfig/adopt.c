@@ -13,6 +13,7 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
+#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/link/iod_link.h"
 #include "vxconfigd/metadata/handover.h"
@@ -242,6 +243,15 @@ static void adopt_deputy(struct configd *configd, const Vx__GroupView *view)
 	iod_call(configd->iod, &msg, adopt_on_deputy, adopt_new(configd, view));
 }
 
+/* R58: only the copies could tell whether the leavers have detached the mirrors that this node would read. */
+static bool adopt_may_be_outdated(const struct group *group)
+{
+	const Vx__View *view = group->configd->cluster.view;
+
+	return view != NULL && view->outnumbered && protocol_has(view->protocol, FEATURE_SHUT_OUT) && group->loaded &&
+	       (group->config == NULL || group->config->dg->fss) && !LIFE_MUTANT(R58_STALE);
+}
+
 /* T20: nothing may be changed for now; what runs goes on, the same on all nodes. An older master tells no hash. */
 static void adopt_disabled(struct adopt *adopt, struct group *group)
 {
@@ -255,6 +265,13 @@ static void adopt_disabled(struct adopt *adopt, struct group *group)
 	    takeover_is_newer(view->base_epoch, view->base_seq, config->epoch, config->seq)) {
 		snprintf(reason, sizeof(reason),
 			 "cannot obtain configuration data: disk group %s is disabled, and other nodes run a newer one",
+			 view->name);
+		adopt_end(adopt, -VX_E_STALE, reason);
+		return;
+	}
+	if (adopt_may_be_outdated(group)) {
+		snprintf(reason, sizeof(reason),
+			 "disk group %s is disabled, and the nodes that have left may have written it without this one",
 			 view->name);
 		adopt_end(adopt, -VX_E_STALE, reason);
 		return;

@@ -294,8 +294,11 @@ static void steps_role(struct configd *configd, const Vx__StepRun *run)
 
 static void steps_resume(struct configd *configd, const Vx__StepRun *run)
 {
-	configd->cluster.settled = true;
+	configd->cluster.settled = !cview_is_provisional(&configd->cluster);
 	clust_ack(configd->clust, run, 0, "");
+	if (!configd->cluster.settled) {
+		return; /* R57: changes wait for the fencing. */
+	}
 	relay_settled(configd);
 	gone_looked(configd); /* the view looked at the disks */
 	request_kick(configd);

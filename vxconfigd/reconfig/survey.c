@@ -12,11 +12,13 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
+#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/group/leaving.h"
 #include "vxconfigd/group/shelf.h"
 #include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/group/closing.h"
+#include "vxconfigd/metadata/placement/hosts.h"
 #include "vxconfigd/metadata/volume/equal.h"
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/reconfig/look.h"
@@ -31,6 +33,7 @@ struct survey {
 	Vx__Member **durable;
 	size_t durable_count;
 	struct open_claims open_claims;
+	size_t shut_groups, other_groups; /* R57: those that a lost node can no longer write, and the rest */
 	Vx__Look *look; /* LOOK: what this node sees (R22) */
 	int error;
 	char reason[VX_REASON_MAX];
@@ -48,6 +51,21 @@ static bool survey_is_asked_for(const struct survey *survey)
 
 	return survey->generation == steps->generation && steps->work != NULL &&
 	       steps->work->serial == survey->run->serial;
+}
+
+/* R57: returns true if each group of this member and of the disks has been counted as shut. */
+static bool survey_can_shut_out(const struct survey *survey)
+{
+	const struct configd *configd = survey->configd;
+	const struct group *group;
+	size_t count = 0;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		count += !group->gone;
+	}
+	return count > 0 && count == survey->shut_groups && survey->other_groups == 0 && configd->cluster.member &&
+	       !configd->is_private && protocol_has(configd->cluster.view->protocol, FEATURE_SHUT_OUT);
 }
 
 static void survey_answered(struct survey *survey)
@@ -74,6 +92,7 @@ static void survey_answered(struct survey *survey)
 		ack.open_claim = survey->open_claims.epoch;
 		ack.n_open_claim = survey->open_claims.count;
 		ack.look = survey->look;
+		ack.can_shut_out = survey_can_shut_out(survey);
 		clust_ack_found(configd->clust, survey->run, &ack);
 		proto_free(*slot);
 		*slot = NULL;
@@ -150,7 +169,7 @@ static bool survey_is_left_behind(const struct survey *survey, const char *dgid,
 		return false; /* R34: this node has waited for the newer copies, and has not run the group. */
 	}
 	for (size_t i = 0; i < found->durable_count; i++) {
-		if (found->durable[i]->nodeid == self->nodeid &&
+		if (found->durable[i]->nodeid == self->nodeid && !found->durable[i]->claims &&
 		    found->durable[i]->incarnation == self->incarnation) {
 			return false;
 		}
@@ -182,6 +201,22 @@ static void survey_add_writers(struct survey *survey, const struct copies_found 
 	}
 }
 
+static bool survey_is_only_exported(const struct configd *configd, const Vx__Config *config)
+{
+	return config == NULL || ((hosts_have_all_disks(config) || LIFE_MUTANT(R57_SHARED)) && !exports_have_moved(configd, config));
+}
+
+/* R57. A lost master may be writing to the disks of a pending change. */
+static bool survey_group_is_shut(struct configd *configd, const char *dgid, const struct copies_found *found)
+{
+	const struct group *group = group_find(configd, dgid);
+
+	return group != NULL && group->state == GROUP_ENABLED && group->config != NULL &&
+	       (found->error == 0 || (found->blocking && LIFE_MUTANT(R57_HALF))) &&
+	       survey_is_only_exported(configd, found->config) && survey_is_only_exported(configd, group->config) &&
+	       survey_is_only_exported(configd, group->pending.after);
+}
+
 static void survey_on_read(void *ctx, struct copies_found *found)
 {
 	struct survey_group *item = ctx;
@@ -198,6 +233,11 @@ static void survey_on_read(void *ctx, struct copies_found *found)
 		snprintf(survey->reason, sizeof(survey->reason),
 			 "this node was fenced: another one has used disk group %s without it", item->name);
 		clust_abort(configd->clust, survey->reason);
+	}
+	if (survey_group_is_shut(configd, item->dgid, found)) {
+		survey->shut_groups++;
+	} else {
+		survey->other_groups++;
 	}
 	survey_epoch(survey, found->max_epoch);
 	if (!survey_defers_fencing(configd, item->dgid, found)) {
@@ -266,9 +306,10 @@ static void survey_on_claimed(void *ctx, int error, uint64_t max_epoch, const ch
 {
 	struct survey_group *item = ctx;
 	struct survey *survey = item->survey;
+	const bool needs_all = survey->run->view != NULL && survey->run->view->provisional && !LIFE_MUTANT(R57_HALF);
 
 	survey_epoch(survey, max_epoch);
-	if (error == -VX_E_STALE) {
+	if (error == -VX_E_STALE || (error != 0 && needs_all)) {
 		survey->error = error;
 		snprintf(survey->reason, sizeof(survey->reason), "%s", reason);
 	} else if (error != 0) { /* it cannot be written by anybody: disabled at the next step */

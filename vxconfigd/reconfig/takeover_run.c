@@ -347,7 +347,7 @@ static void takeover_on_read(void *ctx, struct copies_found *found)
 	const struct cview *cluster = &item->run->configd->cluster;
 	const Vx__Member *unproven = cview_unproven(cluster->view, found);
 	struct takeover_disk disk = { .error = found->error,
-				      .blocking = found->blocking,
+				      .blocking = found->blocking && (!cview_is_provisional(cluster) || LIFE_MUTANT(R57_HALF)),
 				      .forced = item->forced,
 				      .chosen = item->is_chosen && !LIFE_MUTANT(D72_CHOSEN),
 				      .all_nodes = takeover_count_all_nodes(item->run->configd, found),

@@ -215,6 +215,30 @@ static void takeover_own(struct takeover_group *item)
 	dg->temporary = keeps_name;
 }
 
+/* R57: the durable view names the unfenced leavers too, so that a later start still waits for their fencing. */
+static void takeover_checkpoint(struct takeover_group *item, struct copies *copies, const Vx__View *view)
+{
+	Vx__Member unfenced[VX_NODES_MAX], *durable[VX_NODES_MAX];
+	size_t count = view->n_member;
+
+	memcpy(durable, view->member, count * sizeof(Vx__Member *));
+	for (size_t i = 0; i < view->n_leaver && count < VX_NODES_MAX; i++) {
+		const Vx__Leaver *leaver = view->leaver[i];
+		Vx__Member *life = &unfenced[count];
+
+		if (leaver->unfenced) {
+			vx__member__init(life);
+			life->nodeid = leaver->nodeid;
+			life->nid = leaver->nid;
+			life->name = leaver->name;
+			life->incarnation = leaver->incarnation;
+			life->claims = true;
+			durable[count++] = life;
+		}
+	}
+	copies_checkpoint(copies, item->config, durable, count, takeover_on_stored, item);
+}
+
 void takeover_store(struct takeover_group *item)
 {
 	struct configd *configd = item->run->configd;
@@ -276,8 +300,7 @@ void takeover_store(struct takeover_group *item)
 		return;
 	}
 	copies_force(copies, takeover_by_sight(item));
-	copies_checkpoint(copies, item->config, view->member, view->n_member, takeover_on_stored,
-			  item);
+	takeover_checkpoint(item, copies, view);
 }
 
 /* ---- an import that failed ---- */

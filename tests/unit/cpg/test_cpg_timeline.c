@@ -111,6 +111,23 @@ START_TEST(one_that_runs_is_told_up_to_now)
 }
 END_TEST
 
+/* R38: the second survey and the claim count as fencing, and the volumes that have gone on wait for them. */
+START_TEST(the_pause_begins_when_the_last_volume_stops)
+{
+	timeline_begin(&line, "c lost", 1000 * MS, 77);
+	timeline_io_runs(&line);
+	timeline_step(&line, STEP_FENCE, 1001 * MS);
+	ck_assert_uint_eq(last(1500 * MS)->pause_ms, 0);
+	timeline_begin(&line, "c lost", 2000 * MS, 78);
+	timeline_step(&line, STEP_FENCE, 2010 * MS);
+	timeline_begin(&line, "c lost", 2100 * MS, 78);
+	timeline_step(&line, STEP_ROLE, 2400 * MS);
+	timeline_end(&line, 0x200, 3000 * MS);
+	ck_assert_uint_eq(last(9000 * MS)->freeze_ms, 2000);
+	ck_assert_uint_eq(last(9000 * MS)->pause_ms, 1000);
+}
+END_TEST
+
 START_TEST(time_without_quorum_is_not_its_own)
 {
 	const Vx__Reconf *reconf;

@@ -248,7 +248,7 @@ START_TEST(after_stop_it_says_nothing)
 	ck_assert_uint_gt(world.sent, 0);
 	world.sent = 0;
 	stop.step = VX__STEP__STEP_STOP;
-	steps_run(world.cluster, &stop);
+	iosteps_run(world.cluster, &stop);
 	hand_end_disk(-1, 0);
 	ck_assert(sync_tell_lost(world.volume));
 	ck_assert_uint_eq(world.sent, 0);

@@ -408,7 +408,7 @@ START_TEST(copies_lose_a_file)
 	ck_assert_int_eq(truncate(path, 4096 * 4), 0);
 	copies_read(copies, UINT64_MAX, on_read, NULL);
 	wait_answer();
-	ck_assert_ptr_nonnull(strstr(answer.state[1], "unreachable: cannot read the checkpoint"));
+	ck_assert_ptr_nonnull(strstr(answer.state[1], "unreachable: cannot read the label and the headers"));
 	ck_assert_int_eq(append(copies, 0x101, 4), 0);
 	ck_assert_int_eq(copies_set_disks(copies, copy_disk, 1), 0);
 	ck_assert_int_eq(checkpoint(copies, 0x101, 5), 0);

@@ -73,6 +73,16 @@ static bool disk_is_of_leaver(const Vx__Dm *dm, const Vx__View *view)
 	return false;
 }
 
+bool hosts_have_all_disks(const Vx__Config *config)
+{
+	for_each_disk (dm, config) {
+		if (dm->host[0] == '\0' && !dm->removed) {
+			return false;
+		}
+	}
+	return true;
+}
+
 bool hosts_have_leaver(const Vx__Config *config, const Vx__View *view)
 {
 	for_each_disk (dm, config) {

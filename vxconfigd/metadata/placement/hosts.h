@@ -16,6 +16,8 @@ void hosts_record_absences(Vx__Config *config, const Vx__View *view);
 bool host_was_absent_at(const Vx__Dm *dm, uint64_t next_rid);
 /* Drops that record and the handover (T30) of a disk that gets another label, or another group. */
 void host_forget_disk(Vx__Dm *dm);
+/* Returns true if each disk of the group is exported by a node. */
+bool hosts_have_all_disks(const Vx__Config *config);
 /* Returns true if a disk of the group is exported by a node that the view lists as a leaver. */
 bool hosts_have_leaver(const Vx__Config *config, const Vx__View *view);
 /*
