@@ -43,6 +43,7 @@ struct view_leaver {
 	enum view_how how;
 	bool equal;  /* ... cleanly, and so were the plexes of volumes without a log (R12) */
 	bool unfenced; /* R57: it is only shut out of the disks, and may be running */
+	bool is_behind; /* R58: a view without it has settled; does not travel */
 	bool proven; /* off: an installed view says so; does not travel */
 };
 

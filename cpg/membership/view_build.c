@@ -35,17 +35,24 @@ size_t view_coord_survivors(const struct view_core *core)
 	return count;
 }
 
-static size_t view_count_leaving_nodes(const struct view *view)
+/* R58: counts the nodes among the leavers that may share an epoch, and so may have made a view together. */
+static size_t view_count_rivals(const struct view_core *core)
 {
+	uint32_t rival[VX_COUNT_OF(core->next.leaver)];
 	size_t count = 0;
 
-	for (size_t i = 0; i < view->leaver_count; i++) {
-		size_t first = 0;
+	for (size_t i = 0; i < core->next.leaver_count; i++) {
+		const struct view_leaver *leaver = &core->next.leaver[i];
+		const struct view_leaver *known =
+			view_leaver_find(core->left, core->left_count, leaver->nodeid, leaver->incarnation);
+		size_t place = 0;
 
-		while (view->leaver[first].nodeid != view->leaver[i].nodeid) {
-			first++;
+		while (place < count && rival[place] != leaver->nodeid) {
+			place++;
 		}
-		count += first == i;
+		if (place == count && (known == NULL || !known->is_behind)) {
+			rival[count++] = leaver->nodeid;
+		}
 	}
 	return count;
 }
@@ -258,5 +265,5 @@ void view_coord_build(struct view_core *core)
 					VX_COUNT_OF(next->leaver), leaver);
 		}
 	}
-	next->outnumbered = view_count_leaving_nodes(next) > view_coord_survivors(core);
+	next->outnumbered = view_count_rivals(core) > view_coord_survivors(core);
 }

@@ -31,6 +31,9 @@ static void view_settle(struct view_core *core, struct view_effects *fx)
 {
 	core->step = STEP_NONE;
 	core->settled = core->was_settled = true;
+	for (size_t i = 0; i < core->left_count; i++) {
+		core->left[i].is_behind = true;
+	}
 	if (!core->view.provisional) {
 		core->left_count = core->view.unfolded && !MUTANT(R10_UNFOLDED) ? core->left_count : 0; /* R10 */
 		core->word_count = 0;
