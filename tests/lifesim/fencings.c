@@ -275,7 +275,8 @@ static bool survivors_have(const struct model_volume *volume)
 {
 	const unsigned int disks = truth_disks_alive() & ~local_disks_of(trial.lost);
 
-	return !player_has(WITH_LOCAL) || (truth_share_of_copies(disks) > 0 && truth_copies(volume, disks) > 0);
+	return !player_has(WITH_LOCAL) ||
+	       (truth_share_of_copies(disks) > 0 && truth_copies(volume, disks) > 0);
 }
 
 static void check_waiting_hosts(void)
@@ -294,7 +295,8 @@ static void check_waiting_hosts(void)
 				world_fail("FROZEN %s writes %s during the fencing", host->node,
 					   volume->vol->name);
 			}
-		} else if (evaluates(GO_ON, write != NULL && trial.is_idle && survivors_have(volume) &&
+		} else if (evaluates(GO_ON, write != NULL && trial.is_idle &&
+						    survivors_have(volume) &&
 						    volume->vol->linked == 0 &&
 						    volume->vol->relayout == NULL) &&
 			   !io_succeeds(write)) {

@@ -326,7 +326,9 @@ static void transfer_arrive(void *ctx)
 
 void san_submit(const struct san_io *io)
 {
-	static const char *const op_names[] = { [SAN_READ] = "reads", [SAN_WRITE] = "writes", [SAN_FLUSH] = "flushes" };
+	static const char *const op_names[] = {
+		[SAN_READ] = "reads", [SAN_WRITE] = "writes", [SAN_FLUSH] = "flushes"
+	};
 	struct transfer *transfer = world_alloc(sizeof(*transfer));
 	uint64_t delay_us = world_delay(50, 4 * MS);
 
@@ -336,7 +338,8 @@ void san_submit(const struct san_io *io)
 		struct san_path *path = &transfer->disk->path[world.running->host->index];
 
 		world_debug("%s %s, blocks %llu+%llu", op_names[io->op], transfer->disk->name,
-			    (unsigned long long)io->offset / VX_BLOCK, (unsigned long long)io->length / VX_BLOCK);
+			    (unsigned long long)io->offset / VX_BLOCK,
+			    (unsigned long long)io->length / VX_BLOCK);
 		transfer->swaps = open_files[io->fd].swaps;
 		delay_us += path->slowdowns > 0 ? path->delay_us : 0;
 		if (io->op == SAN_WRITE && io->data == NULL && path->slowdowns > 0) {

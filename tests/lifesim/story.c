@@ -486,7 +486,8 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 		text_append(head->conf, sizeof(head->conf), "data_encryption = off\n");
 	}
 	/* On local disks only a majority goes on, and two hosts have none. */
-	if (seed % 4 == 3 && (!is_local || head->hosts == HOSTS_MAX) && (head->features & WITH_SHARED) != 0) {
+	if (seed % 4 == 3 && (!is_local || head->hosts == HOSTS_MAX) &&
+	    (head->features & WITH_SHARED) != 0) {
 		head->features |= WITH_FENCINGS;
 	}
 	if ((head->features & WITH_FENCINGS) != 0) {

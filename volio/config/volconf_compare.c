@@ -89,12 +89,12 @@ bool volconf_is_same(const struct volconf *a, const struct volconf *b)
 	       a->length == b->length && a->enabled == b->enabled && a->since == b->since &&
 	       a->region_bytes == b->region_bytes && a->read_policy == b->read_policy &&
 	       a->prefer == b->prefer && a->near == b->near && a->is_fss == b->is_fss &&
-	       a->has_exported_disk == b->has_exported_disk &&
-	       a->minor == b->minor && strcmp(a->name, b->name) == 0 &&
-	       strcmp(a->group, b->group) == 0 && a->block == b->block &&
-	       a->block_is_fixed == b->block_is_fixed && a->layered == b->layered &&
-	       a->plexes == b->plexes && a->moves_log == b->moves_log && a->linked == b->linked &&
-	       a->link.id == b->link.id && a->withheld == b->withheld && a->zeroing == b->zeroing &&
+	       a->has_exported_disk == b->has_exported_disk && a->minor == b->minor &&
+	       strcmp(a->name, b->name) == 0 && strcmp(a->group, b->group) == 0 &&
+	       a->block == b->block && a->block_is_fixed == b->block_is_fixed &&
+	       a->layered == b->layered && a->plexes == b->plexes && a->moves_log == b->moves_log &&
+	       a->linked == b->linked && a->link.id == b->link.id && a->withheld == b->withheld &&
+	       a->zeroing == b->zeroing &&
 	       volconf_plexes_are_same(a, a->plex, a->written, b, b->plex, b->written) &&
 	       volconf_logs_are_same(a, b);
 }

@@ -23,11 +23,14 @@ static bool is_in_scope(const struct volume *whole, Vx__IoScope scope)
 	if (scope == VX__IO_SCOPE__SCOPE_NONE || whole->conf->store.id != 0 || whole->is_passive) {
 		return false;
 	}
-	if (!whole->conf->exclusive && (scope == VX__IO_SCOPE__SCOPE_ALL || LIFE_MUTANT(V206_SHARED))) {
+	if (!whole->conf->exclusive &&
+	    (scope == VX__IO_SCOPE__SCOPE_ALL || LIFE_MUTANT(V206_SHARED))) {
 		return true;
 	}
-	/* R57: beside a node with exclusive write, an unfenced one may read its own, detached mirror. */
-	const bool may_have_reader = !whole->conf->exclusive && whole->group->activation == VX__ACTIVATION__ACT_EW &&
+	/* R57: beside a node with exclusive write, an unfenced one may read its own, detached
+	 * mirror. */
+	const bool may_have_reader = !whole->conf->exclusive &&
+				     whole->group->activation == VX__ACTIVATION__ACT_EW &&
 				     cluster_is_provisional(whole->group->iod->cluster);
 
 	return volume_has_no_other_writer(whole) && !may_have_reader;
@@ -41,10 +44,12 @@ static bool serves_copies(const struct volume *whole)
 
 static bool uses_data_link(const struct volconf *conf)
 {
-	return conf->has_exported_disk || volconf_has_remote_disk(conf) || (conf->is_fss && LIFE_MUTANT(V206_SAN));
+	return conf->has_exported_disk || volconf_has_remote_disk(conf) ||
+	       (conf->is_fss && LIFE_MUTANT(V206_SAN));
 }
 
-/* A write to any part of a layered volume may need the lost host, until a provisional view has detached its mirrors. */
+/* A write to any part of a layered volume may need the lost host, until a provisional view has
+ * detached its mirrors. */
 static bool awaits_detach(const struct volume *volume)
 {
 	const struct volume *whole = whole_of(volume);
@@ -68,8 +73,8 @@ static bool awaits_detach(const struct volume *volume)
 /* A suspended volume may be the subject of a change that other nodes have applied (T5). */
 static bool can_go_on(const struct volume *volume, uint32_t ending_holds)
 {
-	return ((volume->holds & ~ending_holds) == 0 || LIFE_MUTANT(V206_SUSPENDED)) && !volume->leaving &&
-	       volconf_is_usable(volume->conf) && !awaits_detach(volume);
+	return ((volume->holds & ~ending_holds) == 0 || LIFE_MUTANT(V206_SUSPENDED)) &&
+	       !volume->leaving && volconf_is_usable(volume->conf) && !awaits_detach(volume);
 }
 
 /* A load may bring another activation. And in a closed view nobody confirms an outage (V55). */
@@ -89,14 +94,16 @@ static uint32_t group_choose(struct iod_group *group, Vx__IoScope wanted, uint32
 	group->keeps_session = false;
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
-		volume->awaits_view = is_in_scope(whole_of(volume), scope) && can_go_on(volume, ending_holds);
+		volume->awaits_view =
+			is_in_scope(whole_of(volume), scope) && can_go_on(volume, ending_holds);
 		count += volume->awaits_view && volume->conf->upper_rid == 0;
 		group->keeps_session |= volume->awaits_view && volume->conf->linked != 0;
 	}
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
 		volume->is_passive = !volume->awaits_view && group->keeps_session &&
-				     serves_copies(whole_of(volume)) && can_go_on(volume, ending_holds);
+				     serves_copies(whole_of(volume)) &&
+				     can_go_on(volume, ending_holds);
 		volume->awaits_view = count > 0 && (volume->awaits_view || volume->is_passive);
 		volume->is_passive &= volume->awaits_view;
 	}
@@ -129,7 +136,8 @@ static void group_resume(struct iod_group *group, Vx__IoScope scope)
 	(void)group_choose(group, scope, VIO_HOLD_CLUSTER);
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
-		if (!volume->awaits_view && serves_copies(whole_of(volume)) && can_go_on(volume, VIO_HOLD_CLUSTER)) {
+		if (!volume->awaits_view && serves_copies(whole_of(volume)) &&
+		    can_go_on(volume, VIO_HOLD_CLUSTER)) {
 			volume->awaits_view = volume->is_passive = true;
 		}
 		if (volume->awaits_view) {

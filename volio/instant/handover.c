@@ -121,7 +121,8 @@ static bool family_has_own_origin(const struct store *head)
 				: NULL;
 
 		if (origin != NULL &&
-		    (!origin->conf->has_exported_disk || cluster_is_provisional(head->instant->iod->cluster)) &&
+		    (!origin->conf->has_exported_disk ||
+		     cluster_is_provisional(head->instant->iod->cluster)) &&
 		    origin->group->activation != VX__ACTIVATION__ACT_RO &&
 		    volume_has_no_other_writer(origin)) {
 			return true;

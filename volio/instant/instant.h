@@ -18,7 +18,8 @@ void instant_on_resumed(struct volume *volume);
 void instant_on_deferral(struct lane_call *call);
 
 /* The view has closed, or all members of the next one are connected. */
-/* R57: claims the stores of this node's origins, and returns true if the sessions that go on are running. */
+/* R57: claims the stores of this node's origins, and returns true if the sessions that go on are
+ * running. */
 bool instants_can_await_view(struct iod *iod);
 void instants_on_stop(struct iod *iod);
 void instants_on_view(struct iod *iod);

@@ -67,7 +67,8 @@ static bool label_read_identify(struct disk *disk, const struct disk_io *io)
 /* In a worker thread: fills the disk. */
 #define HEAD_BLOCKS (HEARTBEAT_BLOCK + HEARTBEAT_BLOCKS)
 
-/* Reads the label and the heartbeat in one transfer. A bad sector between them must hide neither. */
+/* Reads the label and the heartbeat in one transfer. A bad sector between them must hide neither.
+ */
 static int label_read_head(struct disk_io *io, uint8_t *blocks, bool *out_has_heartbeat)
 {
 	*out_has_heartbeat = disk_io_read(io, 0, HEAD_BLOCKS, blocks) == 0;
@@ -77,8 +78,9 @@ static int label_read_head(struct disk_io *io, uint8_t *blocks, bool *out_has_he
 
 	const int error = disk_io_read(io, 0, LABEL_BLOCKS, blocks);
 
-	*out_has_heartbeat = error == 0 && disk_io_read(io, HEARTBEAT_BLOCK, HEARTBEAT_BLOCKS,
-							blocks + (size_t)HEARTBEAT_BLOCK * VX_BLOCK) == 0;
+	*out_has_heartbeat =
+		error == 0 && disk_io_read(io, HEARTBEAT_BLOCK, HEARTBEAT_BLOCKS,
+					   blocks + (size_t)HEARTBEAT_BLOCK * VX_BLOCK) == 0;
 	return error;
 }
 
