@@ -65,7 +65,7 @@ int copy_wait_query_volume(const struct tool_io *io, const Vx__Request *request,
 	Vx__Request question = *request;
 
 	question.only_volume = (char *)volume;
-	return copy_wait_query(io, &question, out_reply);
+	return query_as(io, &question, "vxprint", "print", out_reply);
 }
 
 int copy_wait_tasks(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply)
@@ -166,14 +166,16 @@ int copy_wait(const struct tool_io *io, const Vx__Request *request,
 	      void *ctx)
 {
 	struct copy_waiter waiter = { .io = io, .request = request, .began_ms = clock_ms() };
+	Vx__Request question = *request;
 
 	waiter.drawn_ms = waiter.began_ms;
 	waiter.with_bars = progress_bars_open(&waiter.bars, io->err);
 	copy_waiter_narrow(&waiter, request->only_volume);
+	question.only_volume = waiter.only_volume;
 	for (;;) {
 		const uint64_t asked_ms = clock_ms();
 		Vx__Reply *reply = NULL;
-		int exit_code = copy_wait_query_volume(io, request, waiter.only_volume, &reply);
+		int exit_code = copy_wait_query(io, &question, &reply);
 
 		if (exit_code != 0) {
 			return exit_code;

@@ -18,11 +18,11 @@ struct copy_waiter;
  */
 int copy_wait_query(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply);
 
-/* The same, but the reply may have only this volume, and those that its data lies in. "": all. */
+/* The same without the state, and perhaps with only this volume and those that its data lies in. */
 int copy_wait_query_volume(const struct tool_io *io, const Vx__Request *request, const char *volume,
 			   Vx__Reply **out_reply);
 
-/* The same for the tasks of all nodes. */
+/* As copy_wait_query(), for the tasks of all nodes. */
 int copy_wait_tasks(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply);
 
 /* Fetches the command's one group as copy_wait_query() does, and returns the exit code of run(). */
