@@ -103,6 +103,7 @@ static uint32_t mutant_kinds(enum mutant mutant)
 	case MUTANT_V116_COARSE:
 		return BIT(FAULT_GROW) | BIT(FAULT_LEAVE) | BIT(FAULT_PAUSE);
 	case MUTANT_V112_UNREAD:
+	case MUTANT_V178_KEEP:
 		return BIT(FAULT_CRASH) | BIT(FAULT_POWER_LOSS) | BIT(FAULT_DISK_HANGS);
 	case MUTANT_V180_FOLD:
 	case MUTANT_V180_EARLIER:
@@ -137,7 +138,7 @@ bool mutants_run(const struct runner *of, const char *only, struct dsim_options 
 		}
 		vx_mutant = mutant_table[i].mutant;
 		options->kinds = mutant_kinds(vx_mutant);
-		options->faults = vx_mutant == MUTANT_V112_UNREAD ? MANY_FAULTS : faults;
+		options->faults = vx_mutant == MUTANT_V112_UNREAD || vx_mutant == MUTANT_V178_KEEP ? MANY_FAULTS : faults;
 		(void)runner_run(&runner, &result);
 		vx_mutant = MUTANT_NONE;
 		if (result.failed) {

@@ -36,6 +36,7 @@
 #include "vxconfigd/metadata/record/freed.h"
 #include "vxconfigd/metadata/record/touched.h"
 
+#define RECORD_BYTES_MAX 2048 /* Few records are larger, so a group that has room for these needs no measuring. */
 #define PROPOSE_OTHER_BYTES 2048 /* of the message that carries a plan: ids, names, packing */
 
 static int (*const planners[VERB_COUNT])(struct plan_work *work) = {
@@ -151,6 +152,30 @@ static bool plan_fits(const struct plan_work *work)
 	return vx__propose__get_packed_size(&propose) <= room - PROPOSE_OTHER_BYTES;
 }
 
+static size_t config_records(const Vx__Config *config)
+{
+	return config->n_dm + config->n_vol + config->n_plex + config->n_sd;
+}
+
+/* The journal would take the change, but the checkpoint of the next view would not fit, and the group would be disabled. */
+static const Vx__Dm *plan_outgrows(const Vx__Config *before, const Vx__Config *after)
+{
+	const Vx__Dm *smallest = NULL;
+
+	for (size_t i = 0; i < after->n_dm; i++) {
+		const Vx__Dm *dm = after->dm[i];
+
+		smallest = dm->nconfig && (smallest == NULL || dm->priv_len < smallest->priv_len) ? dm : smallest;
+	}
+	if (smallest == NULL || config_records(after) <= config_records(before)) {
+		return NULL;
+	}
+
+	const uint64_t room = smallest->priv_len * VX_SECTOR / 3;
+
+	return config_records(after) * RECORD_BYTES_MAX > room && vx__config__get_packed_size(after) > room ? smallest : NULL;
+}
+
 /* Does it begin to take I/O? */
 static bool plan_starts(const struct plan_work *work, const Vx__Plex *plex)
 {
@@ -231,6 +256,12 @@ static int plan_finish(struct plan_work *work)
 
 		if (error != 0) {
 			return error;
+		}
+
+		const Vx__Dm *full = plan_outgrows(work->before, work->after);
+
+		if (full != NULL) {
+			return plan_say(work, CONFIG_FULL, plan_group_name(work), full->name);
 		}
 		plan_need_started(work);
 		operations_name(work->request, work->before, work->after, work->reply);

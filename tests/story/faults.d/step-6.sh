@@ -43,7 +43,7 @@ fault gate-stays-shut 6 'their writers make progress again' \
 	use first gate-stays-shut
 
 broken no-proof vxclustd \
-	cpg/membership/view_coord.c 'return leaver->how != VIEW_LOST ||' 'return true || leaver->how != VIEW_LOST ||'
+	cpg/membership/view_build.c 'return leaver->how != VIEW_LOST ||' 'return true || leaver->how != VIEW_LOST ||'
 no_proof() {
 	use a,b,c no-proof
 	fence_switch 'sleep 3'

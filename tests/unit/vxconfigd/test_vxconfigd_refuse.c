@@ -444,3 +444,24 @@ START_TEST(a_change_may_be_larger_than_a_packet)
 	ck_assert_uint_eq(plan_room(s->config, 28), VX_PRIV_LEN_MIN * VX_SECTOR / 5);
 }
 END_TEST
+
+/* A checkpoint has three eighths of the private region. */
+START_TEST(the_configuration_does_not_outgrow_a_checkpoint)
+{
+	static char filler[320 << 10]; /* in place of a thousand volumes */
+	char make[96];
+	int count = 0;
+
+	memset(filler, 'x', sizeof(filler) - 1);
+	proto_string_set(&s->config->dm[0]->device, filler);
+	for (size_t i = 0; i < s->config->n_dm; i++) {
+		s->config->dm[i]->priv_len = VX_PRIV_LEN_MIN;
+	}
+	do {
+		snprintf(make, sizeof(make), "vxassist -g data make v%d-with-a-long-name 64k nmirror=3 logtype=drl", count++);
+	} while (sample_try(s, make) == 0 && count < 100);
+	sample_refuse(s, make, MSG_CONFIG_FULL, "a third of the private region");
+	ck_assert_uint_le(vx__config__get_packed_size(s->config), VX_PRIV_LEN_MIN * VX_SECTOR / 3);
+	sample_do(s, "vxvol -g data stop v0-with-a-long-name");
+}
+END_TEST
