@@ -467,7 +467,7 @@ void check_event(void)
 		parts_t bare = (c.differs | c.may) & ~log_covers(i, UINT32_MAX);
 
 		/* one that fails is about to be detached: another one counts */
-		if (bare != 0 && (c.conf->logs == 1 || (log_is_good(i) && !log_has_hung(i)))) {
+		if (bare != 0 && (c.conf->logs == 1 || log_is_good(i))) {
 			dsim_fail("COVER region %d %s, and %s has no bit for it", region_first(bare),
 				  (bare & c.differs) != 0 ? "differs" : "was not flushed", c.conf->log[i].name);
 		}

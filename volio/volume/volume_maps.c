@@ -65,7 +65,7 @@ static void maps_run(struct worker_job *job)
 		changes_add_other(&read->changes, &recovery.changes);
 	}
 	/* V178: so it is with its marks, until that log plex is detached. */
-	if (read->first && read->disk.failed != 0 && !MUTANT(V178_KEEP)) {
+	if (read->first && read->disk.uneven && !MUTANT(V178_KEEP)) {
 		bits_or(read->active, recovery.map, read->conf->regions);
 	}
 	drl_disk_free_heads(&read->disk, &heads);
