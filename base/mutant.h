@@ -267,8 +267,7 @@
 	X(V119_ZEROES, "a copy punches a hole only where all that it has read is zero") \
 	X(V120_AHEAD, "a resume point covers only regions that are copied") \
 	X(V120_DETACH, "a resume point ends when its plex misses a write") \
-	X(V178_KEEP, "a log that has missed a merge keeps the bits of the node's own slot") \
-	X(V112_UNREAD, "a node keeps the coarse bits that an unread log plex may have in its slot") \
+	X(V178_KEEP, "a log that has missed a merge keeps the marks and coarse bits of the node's own slot") \
 	X(V179_FULL, "marks that do not fit into the list are written as whole regions") \
 	X(V180_FOLD, "a merge names a new fine map") \
 	X(V180_EARLIER, "a merge keeps the parts that needed recovery before") \

@@ -51,6 +51,8 @@ struct dsim_fault {
 	uint32_t node, how;
 };
 
+#define MANY_FAULTS 12 /* for a rule that matters only after several */
+
 struct dsim_options {
 	uint64_t seed;
 	uint32_t nodes;	 /* 0: from the seed */
@@ -83,6 +85,7 @@ struct dsim_node {
 	uint64_t paused_until;
 	uint64_t hang_us;	  /* its next transfer to a disk takes so long (V54) */
 	bool hangs_in_copy;	  /* ... the next write while it copies */
+	bool hangs_in_merge;	  /* ... the next transfer while its gate is closed */
 	struct dsim_start *start; /* what vxiod.c has on its stack: of this life */
 	struct dsim_io_list ios;  /* on their way to the disks */
 	uint64_t link_at[4];	  /* what is said between vxiod and its partners keeps its order */

@@ -233,12 +233,20 @@ static bool disk_may_be_copy(const struct dsim_io *io)
 	return io->kind == DSIM_WRITE && volume != NULL && volume->copying;
 }
 
+static bool disk_may_be_merge(const struct dsim_io *io)
+{
+	const struct iod_group *group = LIST_FIRST(&node_iod(io->node)->groups);
+
+	return group != NULL && !iod_gate_is_open(group);
+}
+
 /* How much longer it takes. */
 static uint64_t disk_hang(const struct dsim_io *io)
 {
 	uint64_t us = dsim.node[io->node].hang_us;
 
-	if (us == 0 || (dsim.node[io->node].hangs_in_copy && !disk_may_be_copy(io))) {
+	if (us == 0 || (dsim.node[io->node].hangs_in_copy && !disk_may_be_copy(io)) ||
+	    (dsim.node[io->node].hangs_in_merge && !disk_may_be_merge(io))) {
 		return 0;
 	}
 	dsim.hangs_until = dsim.now + DSIM_HANG_MAX;

@@ -208,7 +208,8 @@ static void fault_do(const struct dsim_fault *fault)
 		return;
 	case FAULT_DISK_HANGS:
 		dsim.node[fault->node].hang_us = DSIM_S + how % (DSIM_HANG_MAX - DSIM_S);
-		dsim.node[fault->node].hangs_in_copy = how % 2 == 1;
+		dsim.node[fault->node].hangs_in_merge = dsim.options.faults >= MANY_FAULTS && how % 4 != 0;
+		dsim.node[fault->node].hangs_in_copy = how % 2 == 1 && !dsim.node[fault->node].hangs_in_merge;
 		app_reads_fail(true);
 		return;
 	case FAULT_DETACH:

@@ -11,7 +11,6 @@
 #include "tests/sim/runner.h"
 
 #define MUTANT_RUNS 8000 /* not noticed by then: not noticed */
-#define MANY_FAULTS 12	 /* for a rule that matters only after several */
 
 enum mutant vx_mutant;
 
@@ -102,7 +101,6 @@ static uint32_t mutant_kinds(enum mutant mutant)
 		return BIT(FAULT_DETACH) | BIT(FAULT_LOG);
 	case MUTANT_V116_COARSE:
 		return BIT(FAULT_GROW) | BIT(FAULT_LEAVE) | BIT(FAULT_PAUSE);
-	case MUTANT_V112_UNREAD:
 	case MUTANT_V178_KEEP:
 		return BIT(FAULT_CRASH) | BIT(FAULT_POWER_LOSS) | BIT(FAULT_DISK_HANGS);
 	case MUTANT_V180_FOLD:
@@ -138,7 +136,7 @@ bool mutants_run(const struct runner *of, const char *only, struct dsim_options 
 		}
 		vx_mutant = mutant_table[i].mutant;
 		options->kinds = mutant_kinds(vx_mutant);
-		options->faults = vx_mutant == MUTANT_V112_UNREAD || vx_mutant == MUTANT_V178_KEEP ? MANY_FAULTS : faults;
+		options->faults = vx_mutant == MUTANT_V178_KEEP ? MANY_FAULTS : faults;
 		(void)runner_run(&runner, &result);
 		vx_mutant = MUTANT_NONE;
 		if (result.failed) {

@@ -61,7 +61,7 @@ static void maps_run(struct worker_job *job)
 		drl_disk_read_changes(&read->disk, read->slot, &read->changes);
 	}
 	/* V112: a log plex that has missed the merge of this slot has its coarse bits only where this node will write. */
-	if (read->first && read->has_departed_changes && read->disk.failed != 0 && !MUTANT(V112_UNREAD)) {
+	if (read->first && read->has_departed_changes && read->disk.failed != 0 && !MUTANT(V178_KEEP)) {
 		changes_add_other(&read->changes, &recovery.changes);
 	}
 	/* V178: so it is with its marks, until that log plex is detached. */
