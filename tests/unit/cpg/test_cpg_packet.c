@@ -28,9 +28,9 @@ static struct view_packet sample(enum view_packet_type type)
 		packet.view.member[i] =
 			(struct view_member){ i + 1, i, i + 1000, 0x1003, (int32_t)i, 11, 12, i % 2 == 1, i % 3 == 1 };
 		packet.view.leaver[2 * i] =
-			(struct view_leaver){ i + 1, i, i + 50, VIEW_ABORTED, false, false };
+			(struct view_leaver){ i + 1, i, i + 50, VIEW_ABORTED, .equal = false };
 		packet.view.leaver[2 * i + 1] =
-			(struct view_leaver){ i + 1, i, i + 70, VIEW_CLEAN, true, false };
+			(struct view_leaver){ i + 1, i, i + 70, VIEW_CLEAN, .equal = true, .unfenced = true };
 		packet.view.joiner[i] = i + 1;
 	}
 	packet.view.member_count = packet.view.joiner_count = VX_NODES_MAX;
@@ -80,6 +80,7 @@ static void view_same(const struct view *a, const struct view *b, bool newview)
 		ck_assert_uint_eq(a->leaver[i].incarnation, b->leaver[i].incarnation);
 		ck_assert_int_eq(a->leaver[i].how, b->leaver[i].how);
 		ck_assert_int_eq(a->leaver[i].equal, b->leaver[i].equal);
+		ck_assert_int_eq(a->leaver[i].unfenced, b->leaver[i].unfenced);
 	}
 	if (newview) {
 		ck_assert_uint_eq(a->epoch, b->epoch);
