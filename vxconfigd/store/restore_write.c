@@ -83,14 +83,14 @@ static int target_make_label(struct restore_write *write, struct restore_target 
 static int target_read_blocks(void *ctx, uint32_t block, uint32_t blocks, uint8_t *out)
 {
 	const struct restore_target *target = ctx;
+	uint32_t labels = 0;
 
-	if (block >= LABEL_BLOCKS) {
-		return disk_io_read(target->io, block, blocks, out);
+	for (; labels < blocks && block + labels < LABEL_BLOCKS; labels++) {
+		disk_label_encode(&target->label, 1, out + (size_t)labels * VX_BLOCK);
 	}
-	for (uint32_t i = 0; i < blocks; i++) {
-		disk_label_encode(&target->label, 1, out + (size_t)i * VX_BLOCK);
-	}
-	return 0;
+	return labels == blocks ? 0
+				: disk_io_read(target->io, block + labels, blocks - labels,
+					       out + (size_t)labels * VX_BLOCK);
 }
 
 /* Drops the fields that a backup lacks. A restore needs none of them. */
