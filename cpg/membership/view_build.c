@@ -50,7 +50,8 @@ static size_t view_count_rivals(const struct view_core *core)
 		while (place < count && rival[place] != leaver->nodeid) {
 			place++;
 		}
-		if (place == count && (known == NULL || !known->is_behind)) {
+		/* The copies of a disabled group name the leavers of earlier views again. */
+		if (place == count && !(known != NULL ? known->is_behind : view_life_is_past(core, leaver->nodeid, leaver->incarnation))) {
 			rival[count++] = leaver->nodeid;
 		}
 	}

@@ -285,6 +285,8 @@ void view_watch_timer(struct view_core *core, enum view_timer timer, struct view
 /* view_proof.c */
 void view_proof(struct view_core *core, struct view_effects *fx);
 void view_proof_add(struct view_core *core, uint32_t nodeid, uint64_t incarnation);
+/* Returns true if an installed view has listed it as a proven leaver. */
+bool view_life_is_past(const struct view_core *core, uint32_t nodeid, uint64_t incarnation);
 bool view_proof_fenced(const struct view_core *core, uint32_t nodeid, uint64_t incarnation);
 /* Was a fencing told of this process's node? */
 bool view_proof_told(const struct view_core *core, uint32_t nodeid, uint32_t pid);

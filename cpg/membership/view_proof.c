@@ -49,7 +49,7 @@ void view_proof_add(struct view_core *core, uint32_t nodeid, uint64_t incarnatio
 }
 
 /* Copies that were out of sight may still name it as a member. */
-static bool view_life_is_past(const struct view_core *core, uint32_t nodeid, uint64_t incarnation)
+bool view_life_is_past(const struct view_core *core, uint32_t nodeid, uint64_t incarnation)
 {
 	for (size_t i = 0; i < VX_COUNT_OF(core->past); i++) {
 		if (core->past[i].nodeid == nodeid && incarnation != 0 &&
