@@ -50,13 +50,20 @@ static void submit(uint32_t node, const char *tool, const char *verb)
 	request_submit(&configd, &request, node, answered, NULL);
 }
 
-static uint32_t node_taken(void)
+static const struct request *take(void)
 {
-	static struct request *taken[8]; /* as if they were under way */
+	static struct request *taken[16]; /* as if they were under way */
 	static size_t count;
 
 	taken[count] = request_take(group);
-	return taken[count] != NULL ? taken[count++]->nodeid : 0;
+	return taken[count] != NULL ? taken[count++] : NULL;
+}
+
+static uint32_t node_taken(void)
+{
+	const struct request *req = take();
+
+	return req != NULL ? req->nodeid : 0;
 }
 
 TEST_CASE("queue", .setup = set_up);
@@ -124,7 +131,7 @@ START_TEST(a_report_waits_only_once)
 	ck_assert_uint_eq(refused, 0);
 	report(INTERNAL_SYNCED, "8");
 	ck_assert_uint_eq(refused, 1);
-	ck_assert_str_eq(request_take(group)->request->operand[0], "7");
+	ck_assert_str_eq(take()->request->operand[0], "7");
 	report(INTERNAL_SYNCED, "7"); /* The first one may be planned on older records. */
 	configd.cluster.mastership++;
 	report(INTERNAL_SYNCED, "8");
