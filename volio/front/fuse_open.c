@@ -70,26 +70,14 @@ struct fuse_guard {
 	struct fuse_ask *ask;
 	struct user user;
 	char anchor[BLOCK_PATH_MAX];
-	bool is_open; /* A loop device on the file would have it open. */
 };
 
-/* A mount in another namespace claims the block device, or has a loop device. Only then are all
- * processes searched. */
 static void fuse_guard_run(struct worker_job *job)
 {
 	struct fuse_guard *guard = (struct fuse_guard *)job;
-	const char *file = guard->device->path;
-	struct user claimant = { .device = guard->user.device };
 
-	users_find_mount(&guard->user, file,
-			 guard->is_open && users_file_has_loop(file, guard->user.device));
-	if (guard->user.who[0] == '\0') {
-		block_users_probe(&claimant, &guard->anchor, 1);
-	}
-	if (claimant.who[0] != '\0') {
-		users_find_mount(&guard->user, file, true);
-		block_users_probe(&guard->user, &guard->anchor, 1);
-	}
+	users_find_mount(&guard->user, guard->device->path);
+	block_users_probe(&guard->user, &guard->anchor, 1);
 }
 
 /* Not EBUSY: mount(8) repeats that for ever when it sets up a loop device. */
@@ -136,7 +124,6 @@ static void fuse_on_open(struct fuse_device *device, struct fuse_ask *ask)
 	guard->device = device;
 	guard->ask = ask;
 	guard->user.device = front_block_device(device->volume, guard->anchor);
-	guard->is_open = opens_has_of(&iod->opens, device->volume);
 	guard->job.run = fuse_guard_run;
 	guard->job.done = fuse_guard_done;
 	worker_submit(iod->worker, "", &guard->job);

@@ -298,7 +298,7 @@ static bool users_are_found(const struct users *users)
 	return true;
 }
 
-static void users_search(struct user *user, size_t count, const char *file, bool is_everywhere)
+static void users_search(struct user *user, size_t count, const char *file)
 {
 	struct users users = { .user = user, .count = count, .file = file, .has_gfs2 = access("/sys/fs/gfs2", F_OK) == 0 };
 	const struct dirent *entry;
@@ -323,7 +323,7 @@ static void users_search(struct user *user, size_t count, const char *file, bool
 	}
 	users_mounts(&users, "self"); /* people know these names */
 
-	DIR *folder = is_everywhere ? opendir("/proc") : NULL;
+	DIR *folder = opendir("/proc");
 
 	while (folder != NULL && !users_are_found(&users) && (entry = readdir(folder)) != NULL) {
 		if (entry->d_name[0] >= '1' && entry->d_name[0] <= '9' &&
@@ -341,43 +341,15 @@ static void users_search(struct user *user, size_t count, const char *file, bool
 
 void users_find(struct user *user, size_t count)
 {
-	users_search(user, count, NULL, true);
+	users_search(user, count, NULL);
 }
 
 void users_find_mounts(struct user *user, size_t count)
 {
-	users_search(user, count, "", true);
+	users_search(user, count, "");
 }
 
-void users_find_mount(struct user *user, const char *file, bool is_everywhere)
+void users_find_mount(struct user *user, const char *file)
 {
-	users_search(user, 1, file, is_everywhere);
-}
-
-bool users_file_has_loop(const char *file, dev_t own)
-{
-	DIR *folder = opendir("/sys/block");
-	const struct dirent *entry;
-	bool has_loop = folder == NULL;
-
-	while (!has_loop && (entry = readdir(folder)) != NULL) {
-		char path[NAME_MAX + 32], backing[PATH_MAX];
-
-		snprintf(path, sizeof(path), "%s/loop/backing_file", entry->d_name);
-
-		const int fd = strncmp(path, "loop", strlen("loop")) == 0 ? openat(dirfd(folder), path, O_RDONLY | O_CLOEXEC) : -1;
-
-		if (fd < 0) {
-			continue;
-		}
-		if (read(fd, backing, sizeof(backing)) == (ssize_t)strlen(file) + 1 && memcmp(backing, file, strlen(file)) == 0) {
-			snprintf(path, sizeof(path), "%s/dev", entry->d_name);
-			has_loop = !sysfs_read("/sys/block", path, backing, sizeof(backing)) || sysfs_parse_device(backing) != own;
-		}
-		close(fd);
-	}
-	if (folder != NULL) {
-		closedir(folder);
-	}
-	return has_loop;
+	users_search(user, 1, file);
 }

@@ -29,11 +29,8 @@ struct user {
 void users_find(struct user *user, size_t count);
 /* The same, but a process that only has the device open does not count, nor does a loop device on it. */
 void users_find_mounts(struct user *user, size_t count);
-/* Finds a mount of user->device (0: none) or of a loop device on file, or another block device on top of the former.
- * It searches the mount namespaces of other processes only with is_everywhere. */
-void users_find_mount(struct user *user, const char *file, bool is_everywhere);
-/* Returns true if a loop device other than own is on the file, or if the kernel does not tell. */
-bool users_file_has_loop(const char *file, dev_t own);
+/* Finds a mount of user->device (0: none) or of a loop device on file, or another block device on top of the former. */
+void users_find_mount(struct user *user, const char *file);
 /* Calls fn for each mount of each mount namespace, first for those of this process. */
 void users_each_mount(void (*fn)(void *ctx, const struct mounts_entry *mount), void *ctx);
 /* Returns the block device that is mounted, which may be a partition, or 0. */

@@ -78,7 +78,8 @@ wait_for 10 "another node mounts the file" mount_through_loop c "$RDSK/fs"
 check "... and finds the data" on c sh -c "grep -x first /mnt/file && echo second >/mnt/file"
 check "... which refuses a writer" write_is_refused c "$RDSK/fs"
 check "it is unmounted" on c umount /mnt
-for source in "$DSK/fs" "-o loop $RDSK/fs"; do
+# Like most FUSE file systems, the third names its device and does not claim it.
+for source in "$DSK/fs" "-o loop $RDSK/fs" "-t tmpfs $DSK/fs"; do
 	wait_for 10 "a mount of $source in another namespace refuses a writer, and the log names it" on c sh -ec "mkdir -p /run/private
 		: >/run/refusal; grep -c 'mounted at /run/private' /var/log/vxha/vxiod.log >/run/refusals || true
 		unshare -m sh -ec 'mount -w $source /run/private; ! dd if=/dev/null of=$RDSK/fs conv=notrunc 2>/run/refusal'
