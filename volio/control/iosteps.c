@@ -195,16 +195,17 @@ static void stop_drained(struct gather *gather)
 static void stop_begin(struct cluster *cluster, Vx__IoScope scope)
 {
 	struct step_parts *parts = step_parts_begin(cluster, stop_drained);
+	const bool may_keep_links = cluster_is_provisional(cluster) && scope != VX__IO_SCOPE__SCOPE_NONE;
 
 	cluster->gate_open = false;
 	cluster->live = false;
-	if (!cluster_is_provisional(cluster) || scope == VX__IO_SCOPE__SCOPE_NONE) {
+	if (!may_keep_links) {
 		network_stop(cluster->iod->network);
 	}
 
 	const uint32_t running = stop_shared_volumes(cluster->iod, scope, &parts->gather);
 
-	if (running == 0 && cluster_is_provisional(cluster)) {
+	if (may_keep_links && running == 0) {
 		network_stop(cluster->iod->network);
 	}
 	if (running > 0) {

@@ -17,10 +17,10 @@ void instant_on_resumed(struct volume *volume);
 /* Takes a request that an I/O thread has deferred (engine/deferral.h). */
 void instant_on_deferral(struct lane_call *call);
 
-/* The view has closed, or all members of the next one are connected. */
 /* R57: claims the stores of this node's origins, and returns true if the sessions that go on are
  * running. */
 bool instants_can_await_view(struct iod *iod);
+/* The view has closed, or all members of the next one are connected. */
 void instants_on_stop(struct iod *iod);
 void instants_on_view(struct iod *iod);
 void instant_receive(struct iod *iod, uint32_t from, const Vx__Cow *msg);
