@@ -243,7 +243,7 @@ static void read_sector(const struct client *of, uint64_t at, const uint8_t *dat
 			fits = true;
 			was_there |= value->stamp == ANY || value->found;
 			settled |= value->over != 0 && value->over < of->began && !value->loose;
-			vague |= value->over == 0; /* zeroes may be older ones, or these */
+			vague |= value->over == 0 || value->loose; /* zeroes may be older ones, or these */
 			if (value->stamp == ANY && is->count == 1 && !vague && of->began > plex_lost_at) {
 				value->stamp = stamp;
 				value->found = true;
