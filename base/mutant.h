@@ -223,7 +223,7 @@
 	X(V32_LIVE, "a new log has what the others have") \
 	X(V32_FLUSH, "plexes that have had no log are flushed before one comes") \
 	X(V33_NEW, "new space is dirty") \
-	X(V33_DIRTY, "a log with change maps keeps what is dirty when it gets other regions") \
+	X(V33_DIRTY, "a log keeps what is dirty when it gets other regions") \
 	X(V33_DONE, "a resync that ended was of the volume as long as it is") \
 	X(V35_CLEAN, "a volume that becomes CLEAN is flushed") \
 	X(V36_LOAD, "a suspension waits for an earlier change") \
@@ -268,6 +268,7 @@
 	X(V120_AHEAD, "a resume point covers only regions that are copied") \
 	X(V120_DETACH, "a resume point ends when its plex misses a write") \
 	X(V178_KEEP, "a log that has missed a merge keeps the marks and coarse bits of the node's own slot") \
+	X(V14_UNION, "the recovery map has the bits of all log plexes") \
 	X(V179_FULL, "marks that do not fit into the list are written as whole regions") \
 	X(V180_FOLD, "a merge names a new fine map") \
 	X(V180_EARLIER, "a merge keeps the parts that needed recovery before") \
@@ -539,7 +540,7 @@
 	X(R29_PRIORITY, "a vxclustd without that priority gets more time") \
 	X(V143_CLEAR, "a cache that grows has no marks to recover") \
 	X(V33_HEAD, "a resize rewrites the maps of a log in one transfer") \
-	X(V33_UNSAVED, "such a log keeps what the change maps lack") \
+	X(V33_UNSAVED, "a log that gets other regions keeps what the change maps lack") \
 	X(V143_SAVE, "a cache that grows does not wait until its maps are saved") \
 	X(V117_SECTOR, "a bad sector in the change maps does not block a new log") \
 	X(V11_NO_LOG, "a volume without a log reports a failed flush until its plex is detached") \

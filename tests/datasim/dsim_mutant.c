@@ -11,6 +11,7 @@
 #include "tests/sim/runner.h"
 
 #define MUTANT_RUNS 8000 /* not noticed by then: not noticed */
+#define MERGE_KINDS (BIT(FAULT_CRASH) | BIT(FAULT_POWER_LOSS) | BIT(FAULT_DISK_HANGS))
 
 enum mutant vx_mutant;
 
@@ -101,8 +102,9 @@ static uint32_t mutant_kinds(enum mutant mutant)
 		return BIT(FAULT_DETACH) | BIT(FAULT_LOG);
 	case MUTANT_V116_COARSE:
 		return BIT(FAULT_GROW) | BIT(FAULT_LEAVE) | BIT(FAULT_PAUSE);
+	case MUTANT_V14_UNION:
 	case MUTANT_V178_KEEP:
-		return BIT(FAULT_CRASH) | BIT(FAULT_POWER_LOSS) | BIT(FAULT_DISK_HANGS);
+		return MERGE_KINDS;
 	case MUTANT_V180_FOLD:
 	case MUTANT_V180_EARLIER:
 	case MUTANT_V182_DURABLE:
@@ -136,7 +138,7 @@ bool mutants_run(const struct runner *of, const char *only, struct dsim_options 
 		}
 		vx_mutant = mutant_table[i].mutant;
 		options->kinds = mutant_kinds(vx_mutant);
-		options->faults = vx_mutant == MUTANT_V178_KEEP ? MANY_FAULTS : faults;
+		options->faults = options->kinds == MERGE_KINDS ? MANY_FAULTS : faults;
 		(void)runner_run(&runner, &result);
 		vx_mutant = MUTANT_NONE;
 		if (result.failed) {

@@ -179,7 +179,7 @@ static void format_run(struct worker_job *job)
 	} else if (format->old != NULL && !reshape_is_needed(format->old, format->conf)) {
 		format->error = drl_disk_convert(&format->log, format->old);
 	} else if (format->old != NULL) {
-		format->error = map_disk_reshape(&format->log, format->old) ? 0 : drl_disk_reshape(&format->log, format->old);
+		format->error = drl_disk_reshape(&format->log, format->old);
 	} else {
 		format->error = drl_disk_format(&format->log,
 						format->in_use.logs > 0 && !MUTANT(V32_LIVE) ?

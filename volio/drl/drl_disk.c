@@ -114,38 +114,64 @@ static bool drl_disk_io(struct drl_disk *log, uint32_t plex, const struct drl_bl
 			uint8_t *block, bool write)
 {
 	const uint64_t offset = drl_block_offset(id);
+	struct drl_heads *heads = log->heads;
 
-	log->heads = write ? NULL : log->heads;
-	if (log->heads != NULL && offset < log->heads->length[plex]) {
-		memcpy(block, log->heads->data + plex * HEAD_BYTES + offset, VX_BLOCK);
+	if (heads != NULL && write != heads->collects_writes) {
+		log->heads = NULL;
+	} else if (heads != NULL && offset < heads->length[plex]) {
+		uint8_t *kept = heads->data[plex] + offset;
+
+		memcpy(write ? kept : block, write ? block : kept, VX_BLOCK);
 		return true;
 	}
 	return drl_disk_transfer(log, plex, offset, block, VX_BLOCK, write);
 }
 
-/* A read that fails says nothing about the blocks that are needed, so they are then read one by one. */
-void drl_disk_read_heads(struct drl_disk *log, uint32_t slots, struct drl_heads *heads)
+static void drl_disk_make_heads(struct drl_disk *log, uint32_t slots, struct drl_heads *heads)
 {
 	const struct volconf *conf = log->conf;
 	const struct drl_block_id last =
 		drl_disk_id(conf, DRL_KIND_ACTIVE, 31 - (uint32_t)__builtin_clz(slots | 1), drl_map_blocks(conf->regions) - 1);
-	const uint32_t failed = log->failed, full = log->full;
 
-	heads->data = aligned_alloc(VX_BLOCK, conf->logs * HEAD_BYTES);
-	for (uint32_t plex = 0; plex < conf->logs && heads->data != NULL; plex++) {
+	for (uint32_t plex = 0; plex < conf->logs; plex++) {
 		const size_t length = layout_map(&conf->log[plex].layout, 0, MIN(drl_block_offset(&last) + VX_BLOCK, HEAD_BYTES)).length;
 
-		heads->length[plex] = drl_disk_transfer(log, plex, 0, heads->data + plex * HEAD_BYTES, length, false) ? length : 0;
+		heads->data[plex] = aligned_alloc(VX_BLOCK, length);
+		heads->length[plex] = heads->data[plex] != NULL ? length : 0;
+	}
+	log->heads = heads;
+}
+
+/* A read that fails says nothing about the blocks that are needed, so they are then read one by one. */
+void drl_disk_read_heads(struct drl_disk *log, uint32_t slots, struct drl_heads *heads)
+{
+	const uint32_t failed = log->failed, full = log->full;
+
+	drl_disk_make_heads(log, slots, heads);
+	for (uint32_t plex = 0; plex < log->conf->logs; plex++) {
+		if (heads->length[plex] > 0 && !drl_disk_transfer(log, plex, 0, heads->data[plex], heads->length[plex], false)) {
+			heads->length[plex] = 0;
+		}
 	}
 	log->failed = failed;
 	log->full = full;
-	log->heads = heads;
+}
+
+static void drl_disk_write_heads(struct drl_disk *log, const struct drl_heads *heads)
+{
+	for (uint32_t plex = 0; plex < log->conf->logs; plex++) {
+		if (heads->length[plex] > 0 && (log->failed >> plex & 1) == 0) {
+			(void)drl_disk_transfer(log, plex, 0, heads->data[plex], heads->length[plex], true);
+		}
+	}
 }
 
 void drl_disk_free_heads(struct drl_disk *log, struct drl_heads *heads)
 {
 	log->heads = NULL;
-	free(heads->data);
+	for (uint32_t plex = 0; plex < VX_PLEXES_MAX; plex++) {
+		free(heads->data[plex]);
+	}
 }
 
 /* One map of the log. A read adds to those of the bitmaps that are not NULL. */
@@ -153,7 +179,17 @@ struct drl_content {
 	uint64_t *map, *parts;
 	struct changes *changes;
 	uint64_t sequence, fine_hash;
+	bool has_two_fine_maps;
 };
+
+/* V14: two masters may each have reached one log plex with their merges, so no sequence tells which has all bits. */
+static void drl_disk_add_recovery(const uint8_t *block, const struct drl_block_id *id, const uint8_t *other, struct drl_content *content)
+{
+	uint64_t sequence;
+
+	(void)drl_block_decode(block, id, &sequence, content->map);
+	content->has_two_fine_maps |= other != NULL && drl_block_fine_hash(block) != drl_block_fine_hash(other);
+}
 
 /* The valid block with the highest sequence counts; none: all dirty (V14), and changed (V38). */
 static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id *id, struct drl_content *content)
@@ -173,6 +209,9 @@ static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id 
 			/* V112: a log plex that has missed a save still has its coarse bits. */
 			if (rc == 0 && changes != NULL && log->conf->maps.id != 0 && !MUTANT(V112_UNION)) {
 				drl_block_changes(block, id, changes);
+			}
+			if (rc == 0 && id->kind == DRL_KIND_RECOVERY && !MUTANT(V14_UNION)) {
+				drl_disk_add_recovery(block, id, found ? best : NULL, content);
 			}
 			newer = newer || rc == -VX_E_VERSION;
 			uneven = uneven || rc != 0 || (found && memcmp(block, best, VX_BLOCK) != 0);
@@ -194,7 +233,7 @@ static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id 
 			drl_block_parts(best, id, content->parts);
 		}
 		if (id->kind == DRL_KIND_RECOVERY && log->conf->maps.id != 0) {
-			content->fine_hash = drl_block_fine_hash(best);
+			content->fine_hash = content->has_two_fine_maps ? 0 : drl_block_fine_hash(best);
 		}
 		if (changes != NULL) {
 			drl_block_changes(best, id, changes);
@@ -438,7 +477,7 @@ static int drl_disk_reshape_changes(struct drl_disk *before, const struct volcon
 	uint64_t *was = bits_new(before->conf->regions), *map = bits_new(conf->regions);
 	int rc = was == NULL || map == NULL ? -ENOMEM : 0;
 
-	if (rc == 0 && changes->since != 0) {
+	if (rc == 0 && changes->since != 0 && !LIFE_MUTANT(V33_UNSAVED)) {
 		drl_disk_read_lacking(before, was);
 		if (changes->lists_unsaved) {
 			reshape_bits(was, before->conf->regions, before->conf->region_bytes, conf, map);
@@ -486,6 +525,9 @@ static int drl_disk_reshape_all(struct drl_disk *log, struct drl_disk *before, u
 	if (rc == 0) {
 		most = drl_disk_reshape_active(log, before, was, map, &unchanged);
 		*out_sequence = most > *out_sequence ? most : *out_sequence;
+		if (MUTANT(V33_DIRTY)) {
+			bits_put_all(was, before->conf->regions, false);
+		}
 		reshape_map(before->conf, was, conf, map);
 		if (!changes.lists_unsaved) {
 			changes_add_map(&changes, map);
@@ -502,12 +544,18 @@ int drl_disk_reshape(struct drl_disk *log, const struct volconf *old)
 	struct drl_disk before = { .conf = old };
 	uint64_t *was = bits_new(old->regions), *map = bits_new(log->conf->regions);
 	uint64_t sequence = 0;
+	const bool rewrites_all = reshape_is_of_regions(old, log->conf);
+	struct drl_heads old_heads = { 0 }, heads = { .collects_writes = true };
 	int rc = was == NULL || map == NULL ? -ENOMEM : 0;
 
+	if (rewrites_all && !LIFE_MUTANT(V33_HEAD)) {
+		drl_disk_read_heads(&before, DRL_ALL_SLOTS, &old_heads);
+		drl_disk_make_heads(log, DRL_ALL_SLOTS, &heads);
+	}
 	if (rc == 0) {
 		drl_disk_read_recovery(&before, was, &sequence);
 	}
-	if (rc == 0 && reshape_is_of_regions(old, log->conf)) {
+	if (rc == 0 && rewrites_all) {
 		rc = drl_disk_reshape_all(log, &before, was, map, &sequence);
 	} else if (rc == 0) {
 		reshape_map(old, was, log->conf, map);
@@ -515,8 +563,11 @@ int drl_disk_reshape(struct drl_disk *log, const struct volconf *old)
 	}
 	if (rc == 0) {
 		drl_disk_write_map(log, DRL_KIND_HEADER, 0, NULL, NULL, sequence + 1);
+		drl_disk_write_heads(log, &heads);
 		rc = drl_disk_flush(log);
 	}
+	drl_disk_free_heads(&before, &old_heads);
+	drl_disk_free_heads(log, &heads);
 	free(was);
 	free(map);
 	return rc;
@@ -535,6 +586,38 @@ void drl_recovery_read(struct drl_disk *log, struct drl_recovery *out_recovery)
 	drl_disk_read_content(log, DRL_KIND_RECOVERY, 0, &content);
 	out_recovery->sequence = content.sequence;
 	out_recovery->fine_hash = content.fine_hash;
+}
+
+/* V112, V178: a log plex that has missed the merge of this slot has its bits only where this node will write. */
+static void drl_disk_keep_merged(const struct volconf *conf, const struct drl_recovery *recovery, uint64_t *map, struct changes *changes)
+{
+	uint64_t *changed = record_alloc(bits_words(conf->regions), sizeof(*changed));
+
+	changes_put(&recovery->changes, changed);
+	for (uint32_t region = 0; region < conf->regions; region++) {
+		/* A mark counts as a write, so new space gets none (V116). */
+		if (bits_get(recovery->map, region) && (conf->maps.blank == 0 || bits_get(changed, region))) {
+			bits_put(map, region, true);
+		}
+	}
+	if (conf->maps.id != 0) {
+		changes_add_other(changes, &recovery->changes);
+	}
+	free(changed);
+}
+
+uint64_t drl_disk_take_slot(struct drl_disk *log, uint32_t slot, const struct drl_recovery *recovery, uint64_t *map, struct changes *changes)
+{
+	const bool was_uneven = log->uneven; /* The owner of a resync may be writing the recovery map. */
+	uint64_t sequence;
+
+	log->uneven = false;
+	drl_disk_read_map(log, DRL_KIND_ACTIVE, slot, map, changes, &sequence);
+	if (log->uneven && !MUTANT(V178_KEEP)) {
+		drl_disk_keep_merged(log->conf, recovery, map, changes);
+	}
+	log->uneven |= was_uneven;
+	return sequence;
 }
 
 int drl_recovery_write(struct drl_disk *log, struct drl_recovery *recovery)

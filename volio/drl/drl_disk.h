@@ -20,8 +20,9 @@
 
 /* The start of each log plex. */
 struct drl_heads {
-	uint8_t *data;
+	uint8_t *data[VX_PLEXES_MAX];
 	size_t length[VX_PLEXES_MAX];
+	bool collects_writes;
 };
 
 struct drl_disk {
@@ -84,6 +85,8 @@ struct drl_recovery {
 };
 
 void drl_recovery_read(struct drl_disk *log, struct drl_recovery *out_recovery);
+/* V18: adds to map and changes what a node must keep in its slot, and returns the slot's sequence. */
+uint64_t drl_disk_take_slot(struct drl_disk *log, uint32_t slot, const struct drl_recovery *recovery, uint64_t *map, struct changes *changes);
 /* Writes it durably, with the next sequence. Returns -EIO if no log plex has it. */
 int drl_recovery_write(struct drl_disk *log, struct drl_recovery *recovery);
 void drl_recovery_free(struct drl_recovery *recovery);

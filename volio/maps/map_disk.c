@@ -12,7 +12,6 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "volio/drl/drl_format.h"
-#include "volio/drl/reshape.h"
 
 #define READ_TRIES 3	  /* another node may be writing a block just then */
 #define LOST_BLOCKS_MAX 8 /* With more, the disk has failed, and not a few of its sectors. */
@@ -371,128 +370,6 @@ int map_disk_save(struct drl_disk *log, uint32_t area, const struct map_batch *b
 	}
 	free(io);
 	return log->failed == 0 ? blocks : -EIO;
-}
-
-/* ---- other regions ---- */
-
-/* What the blocks of a dirty region log have together. */
-struct log_sum {
-	uint64_t *dirty;
-	struct changes unsaved;
-	uint64_t sequence; /* the highest */
-};
-
-static struct log_sum log_sum_new(const struct volconf *conf)
-{
-	struct log_sum sum = { .dirty = record_alloc(bits_words(conf->regions), sizeof(uint64_t)) };
-
-	if (changes_init(&sum.unsaved, conf->regions) != 0) {
-		log_bug("out of memory");
-	}
-	sum.unsaved.since = conf->since;
-	sum.unsaved.lists_unsaved = true;
-	return sum;
-}
-
-static void log_sum_free(struct log_sum *sum)
-{
-	changes_free(&sum->unsaved);
-	free(sum->dirty);
-}
-
-static struct drl_block_id log_block_id(const struct volconf *conf, uint32_t block)
-{
-	return block < 2 ? drl_disk_id(conf, block == 0 ? DRL_KIND_HEADER : DRL_KIND_RECOVERY, 0, 0)
-			 : drl_disk_id(conf, DRL_KIND_ACTIVE, block - 2, 0);
-}
-
-static bool log_sum_add_plex(struct log_sum *sum, struct map_io *io)
-{
-	if (!blocks_read(io, 0, io->block, MAP_LOG_BLOCKS)) {
-		return false;
-	}
-	for (uint32_t i = 0; i < MAP_LOG_BLOCKS; i++) {
-		const struct drl_block_id id = log_block_id(io->log->conf, i);
-		uint64_t sequence = 0;
-
-		if (drl_block_decode(io->block[i], &id, &sequence, i > 0 ? sum->dirty : NULL) !=
-		    0) {
-			return false;
-		}
-		if (i > 0) {
-			drl_block_changes(io->block[i], &id, &sum->unsaved);
-		}
-		sum->sequence = MAX(sum->sequence, sequence);
-	}
-	return true;
-}
-
-static struct log_sum log_sum_reshape(const struct log_sum *was, const struct volconf *old,
-				      const struct volconf *conf)
-{
-	struct log_sum sum = log_sum_new(conf);
-	uint64_t *before = record_alloc(bits_words(old->regions), sizeof(uint64_t));
-	uint64_t *after = record_alloc(bits_words(conf->regions), sizeof(uint64_t));
-
-	if (!LIFE_MUTANT(V33_UNSAVED)) {
-		changes_put(&was->unsaved, before);
-	}
-	reshape_bits(before, old->regions, old->region_bytes, conf, after);
-	changes_add_map(&sum.unsaved, after);
-	if (MUTANT(V33_DIRTY)) {
-		bits_put_all(was->dirty, old->regions, false);
-	}
-	reshape_map(old, was->dirty, conf, sum.dirty);
-	sum.sequence = was->sequence + 1;
-	free(before);
-	free(after);
-	return sum;
-}
-
-/* The recovery map gets the sum, and the active maps become empty. */
-static void log_sum_write(const struct log_sum *sum, struct drl_disk *log)
-{
-	struct log_sum none = log_sum_new(log->conf);
-	struct map_io *io = map_io_new(log);
-
-	for (uint32_t i = 0; i < MAP_LOG_BLOCKS; i++) {
-		const struct drl_block_id id = log_block_id(log->conf, i);
-		const struct log_sum *content = id.kind == DRL_KIND_RECOVERY ? sum : &none;
-
-		drl_block_encode(io->block[i], &id, sum->sequence, i > 0 ? content->dirty : NULL,
-				 i > 0 ? &content->unsaved : NULL);
-	}
-	for (; io->plex < log->conf->logs; io->plex++) {
-		(void)blocks_write(io, 0, io->block, MAP_LOG_BLOCKS); /* It sets log->failed. */
-	}
-	log_sum_free(&none);
-	free(io);
-}
-
-bool map_disk_reshape(struct drl_disk *log, const struct volconf *old)
-{
-	if (!volconf_has_maps(old) || old->maps.id != log->conf->maps.id ||
-	    !reshape_is_of_regions(old, log->conf) || LIFE_MUTANT(V33_HEAD)) {
-		return false;
-	}
-
-	struct drl_disk before = { .conf = old };
-	struct map_io *io = map_io_new(&before);
-	struct log_sum was = log_sum_new(old);
-	bool is_intact = true;
-
-	for (; io->plex < old->logs && is_intact; io->plex++) {
-		is_intact = log_sum_add_plex(&was, io);
-	}
-	if (is_intact) {
-		struct log_sum sum = log_sum_reshape(&was, old, log->conf);
-
-		log_sum_write(&sum, log);
-		log_sum_free(&sum);
-	}
-	log_sum_free(&was);
-	free(io);
-	return is_intact;
 }
 
 /* ---- new log plexes ---- */

@@ -33,13 +33,6 @@ bool map_disk_has_changes(struct drl_disk *log, uint64_t since);
 int map_disk_save(struct drl_disk *log, uint32_t area, const struct map_batch *batch);
 
 /*
- * V33: does the work of drl_disk_reshape() with one read and one write of each log plex, and leaves
- * the flush to map_disk_format(). Returns false, and has written nothing, unless the log keeps its
- * change maps, gets other regions, and is intact on all log plexes.
- */
-bool map_disk_reshape(struct drl_disk *log, const struct volconf *old);
-
-/*
  * V117: prepares the log plexes of a suspended volume that are new, or are to cover more space.
  * Unless from is NULL, they get the maps that it has. Returns 0 or -EIO.
  */

@@ -42,21 +42,6 @@ struct maps_read {
 	bool full;
 };
 
-/* V178: a log plex may have missed the merge of this slot. A mark counts as a write, so new space gets none (V116). */
-static void maps_keep_merged(struct maps_read *read, const struct drl_recovery *recovery)
-{
-	const uint32_t regions = read->conf->regions;
-	uint64_t *changed = record_alloc(bits_words(regions), sizeof(*changed));
-
-	changes_put(&recovery->changes, changed);
-	for (uint32_t region = 0; region < regions; region++) {
-		if (bits_get(recovery->map, region) && (read->conf->maps.blank == 0 || bits_get(changed, region))) {
-			bits_put(read->active, region, true);
-		}
-	}
-	free(changed);
-}
-
 static void maps_run(struct worker_job *job)
 {
 	struct maps_read *read = (struct maps_read *)job;
@@ -72,19 +57,7 @@ static void maps_run(struct worker_job *job)
 	read->has_departed_changes = read->conf->maps.id != 0 && changes_any(&recovery.changes);
 	read->fine = fine_disk_read(&read->disk, bits_count(recovery.map, read->conf->regions) > 0 ? recovery.fine_hash : 0);
 	if (read->first) {
-		const bool was_uneven = read->disk.uneven; /* The owner of a resync may be writing the recovery map. */
-
-		read->disk.uneven = false;
-		drl_disk_read_active(&read->disk, read->slot, read->active, &read->active_sequence);
-		if (read->disk.uneven && !MUTANT(V178_KEEP)) {
-			maps_keep_merged(read, &recovery);
-		}
-		read->disk.uneven |= was_uneven;
-		drl_disk_read_changes(&read->disk, read->slot, &read->changes);
-	}
-	/* V112: a log plex that has missed the merge of this slot has its coarse bits only where this node will write. */
-	if (read->first && read->has_departed_changes && read->disk.failed != 0 && !MUTANT(V178_KEEP)) {
-		changes_add_other(&read->changes, &recovery.changes);
+		read->active_sequence = drl_disk_take_slot(&read->disk, read->slot, &recovery, read->active, &read->changes);
 	}
 	drl_disk_free_heads(&read->disk, &heads);
 	drl_recovery_free(&recovery);

@@ -123,20 +123,54 @@ START_TEST(fold_moves_bits_and_can_be_done_again)
 }
 END_TEST
 
-START_TEST(the_newest_valid_block_counts)
+/* V112, V178: the second log plex hangs during the merge, and when the next node takes the slot. */
+START_TEST(a_slot_keeps_what_a_log_plex_has_not_merged)
 {
 	struct world world;
-	uint64_t map[2], old[2] = { 0 }, fresh[2] = { 0 };
+	struct drl_recovery recovery;
+	struct changes changes;
+	uint64_t marked[2] = { 1u << 7 }, map[2] = { 0 }, changed[2] = { 0 };
+
+	world_open(&world);
+	world.conf.maps.id = world.conf.since = 1;
+	world.shell.begins_maps = true;
+	ck_assert_int_eq(drl_disk_format(&world.shell, NULL, NULL), 0);
+	drl_recovery_read(&world.shell, &recovery);
+	bits_or(recovery.map, marked, REGIONS);
+	changes_add(&recovery.changes, 90);
+	ck_assert_int_eq(changes_init(&changes, REGIONS), 0);
+	changes.since = 1;
+	(void)drl_disk_take_slot(&world.shell, 5, &recovery, map, &changes);
+	ck_assert(bits_count(map, REGIONS) == 0 && !changes_any(&changes));
+	world.shell.hung = 1u << 1;
+	(void)drl_disk_take_slot(&world.shell, 5, &recovery, map, &changes);
+	ck_assert_mem_eq(map, marked, sizeof(map));
+	changes_put(&changes, changed);
+	ck_assert(bits_count(changed, REGIONS) == 1 && bits_get(changed, 90));
+	changes_free(&changes);
+	drl_recovery_free(&recovery);
+	world_close(&world);
+}
+END_TEST
+
+/* V14 */
+START_TEST(the_newest_active_map_and_all_recovery_maps_count)
+{
+	struct world world;
+	uint64_t map[2] = { 0 }, old[2] = { 0 }, fresh[2] = { 0 }, sequence;
 	uint8_t junk[64] = { 0xff };
 
 	world_open(&world);
 	ck_assert_int_eq(drl_disk_format(&world.shell, NULL, NULL), 0);
 	bits_put(old, 1, true);
 	bits_put(fresh, 2, true);
+	world_put(&world, 0, DRL_KIND_ACTIVE, 3, 5, old);
+	world_put(&world, 1, DRL_KIND_ACTIVE, 3, 6, fresh);
+	drl_disk_read_active(&world.shell, 3, map, &sequence);
+	ck_assert_mem_eq(map, fresh, sizeof(map));
 	world_put(&world, 0, DRL_KIND_RECOVERY, 0, 5, old);
 	world_put(&world, 1, DRL_KIND_RECOVERY, 0, 6, fresh);
-	ck_assert_uint_eq(world_recovery(&world, map), 1);
-	ck_assert(bits_get(map, 2));
+	ck_assert_uint_eq(world_recovery(&world, map), 2);
 	/* torn on one log plex: the other one serves */
 	ck_assert_int_eq(pwrite(world.disk[1].fd, junk, sizeof(junk),
 				(off_t)world.sd[1].disk_offset + VX_BLOCK + 600),
