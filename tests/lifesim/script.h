@@ -13,7 +13,7 @@
 /* The bits follow the order of the words. */
 #define FEATURE_WORDS \
 	"shared takeover sites relayout repairs moves holes-ignored handovers local ioship " \
-	"reservations fencings ahead mixed devices used wait-for-all qdevice"
+	"reservations fencings ahead mixed devices used wait-for-all qdevice parts"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,
@@ -33,6 +33,7 @@ enum script_feature {
 	WITH_USED = 1 << 15,
 	WITH_WAIT_FOR_ALL = 1 << 16,
 	WITH_QDEVICE = 1 << 17,
+	WITH_PARTS = 1 << 18,
 };
 
 #define HOST_WORDS "a b c master slave"

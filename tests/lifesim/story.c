@@ -478,6 +478,7 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 	head->features |= chance(10) ? WITH_HOLES_IGNORED : 0;
 	head->features |= seed % 2 == 0 ? WITH_HANDOVERS : 0;
 	head->features |= seed % 3 == 0 ? WITH_AHEAD : 0;
+	head->features |= seed % 7 < 2 ? WITH_PARTS : 0;
 	head->features |= seed % 5 < 2 ? WITH_USED : 0;
 	head->first_delays = head->last_delays = head->applications = seed;
 	snprintf(head->conf, sizeof(head->conf), "%s\n",

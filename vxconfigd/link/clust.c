@@ -266,8 +266,14 @@ uint32_t clust_stall_ms(const struct clust *clust)
 	return clust != NULL ? clust->stall_ms : 0;
 }
 
-static int clust_send_port(struct clust *clust, uint32_t port, uint32_t to, uint64_t round,
-			   const void *body);
+static int clust_send_packet(struct clust *clust, Vx__PortData *data)
+{
+	Vx__Ipc msg = VX__IPC__INIT;
+
+	msg.body_case = VX__IPC__BODY_PORT_SEND;
+	msg.port_send = data;
+	return data->data.len <= VX_CPG_MSG_MAX ? clust_send(clust, &msg) : -EMSGSIZE;
+}
 
 /* R18: the message counts as delivered where its last part is. */
 static int clust_send_parts(struct clust *clust, const Vx__PortData *data)
@@ -275,13 +281,17 @@ static int clust_send_parts(struct clust *clust, const Vx__PortData *data)
 	Vx__MessagePart part = VX__MESSAGE_PART__INIT;
 	Vx__CfgMsg config = VX__CFG_MSG__INIT;
 	Vx__CmdMsg command = VX__CMD_MSG__INIT;
+	Vx__PortData packet = *data;
 	const void *body = data->port == PORT_CONFIG ? (const void *)&config : &command;
-	int rc = 0;
+	int rc = data->data.len <= VX_PORT_MSG_MAX ? 0 : -EMSGSIZE;
 
 	config.body_case = VX__CFG_MSG__BODY_PART;
 	config.part = command.part = &part;
-	while (rc == 0 && message_parts_next(data->data, &part)) {
-		rc = clust_send_port(clust, data->port, data->to, 0, body);
+	packet.round = 0;
+	while (rc == 0 && message_parts_next(data->data, message_part_bytes(), &part)) {
+		packet.data.data = proto_pack(body, &packet.data.len);
+		rc = clust_send_packet(clust, &packet);
+		free(packet.data.data);
 	}
 	return rc;
 }
@@ -290,20 +300,15 @@ static int clust_send_port(struct clust *clust, uint32_t port, uint32_t to, uint
 			   const void *body)
 {
 	Vx__PortData data = VX__PORT_DATA__INIT;
-	Vx__Ipc msg = VX__IPC__INIT;
-	int rc = -EMSGSIZE;
 
 	data.port = port;
 	data.to = to;
 	data.round = round;
 	data.data.data = proto_pack(body, &data.data.len);
-	msg.body_case = VX__IPC__BODY_PORT_SEND;
-	msg.port_send = &data;
-	if (data.data.len <= VX_CPG_MSG_MAX) {
-		rc = clust_send(clust, &msg);
-	} else if (data.data.len <= VX_PORT_MSG_MAX && protocol_has(clust->protocol, FEATURE_MESSAGE_PARTS)) {
-		rc = clust_send_parts(clust, &data);
-	}
+
+	const bool splits = data.data.len > message_part_bytes() && protocol_has(clust->protocol, FEATURE_MESSAGE_PARTS);
+	const int rc = splits ? clust_send_parts(clust, &data) : clust_send_packet(clust, &data);
+
 	free(data.data.data);
 	return rc;
 }

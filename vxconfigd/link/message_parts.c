@@ -10,9 +10,12 @@
 #include "base/limits.h"
 #include "base/log.h"
 
-#define PART_BYTES (VX_CPG_MSG_MAX - 1024) /* The rest of a packet is for its headers. */
+size_t message_part_bytes(void)
+{
+	return VX_CPG_MSG_MAX - 1024; /* The rest of a packet is for its headers. */
+}
 
-bool message_parts_next(ProtobufCBinaryData message, Vx__MessagePart *part)
+bool message_parts_next(ProtobufCBinaryData message, size_t part_bytes, Vx__MessagePart *part)
 {
 	if (part->data.len == 0) {
 		part->total = (uint32_t)message.len;
@@ -20,7 +23,7 @@ bool message_parts_next(ProtobufCBinaryData message, Vx__MessagePart *part)
 	}
 	part->offset += (uint32_t)part->data.len;
 	part->data.data = message.data + part->offset;
-	part->data.len = MIN(message.len - part->offset, PART_BYTES);
+	part->data.len = MIN(message.len - part->offset, part_bytes);
 	return part->data.len > 0;
 }
 

@@ -16,11 +16,14 @@ struct message_parts {
 	uint32_t crc32c;
 };
 
+/* Returns how much of a message one packet carries. */
+size_t message_part_bytes(void);
+
 /*
  * Makes *part the first part of the message if it has no data yet, and else the next one. The part
  * points into the message. Returns false after the last one.
  */
-bool message_parts_next(ProtobufCBinaryData message, Vx__MessagePart *part);
+bool message_parts_next(ProtobufCBinaryData message, size_t part_bytes, Vx__MessagePart *part);
 
 /*
  * Returns true and the whole message, which the caller frees, if this part completes it. A part

@@ -27,7 +27,7 @@ static bool arrives(size_t length, uint8_t first_byte, uint32_t delivered)
 	for (size_t i = 0; i < length; i++) {
 		sent.data[i] = (uint8_t)(first_byte + (i % 251));
 	}
-	for (unsigned int i = 0; message_parts_next(sent, &part); i++) {
+	for (unsigned int i = 0; message_parts_next(sent, message_part_bytes(), &part); i++) {
 		ck_assert(!is_whole);
 		ck_assert_uint_le(vx__cfg_msg__get_packed_size(&packet), VX_CPG_MSG_MAX - 64);
 		is_whole = (i >= 32 || (delivered >> i & 1) != 0) &&
