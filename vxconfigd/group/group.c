@@ -154,8 +154,11 @@ void group_remove(struct group *group)
 	if (group_find_on_node(group->configd, group->dgid) == NULL) {
 		disk_history_unpin(group->configd->disks, group->dgid);
 	}
-	if (group->configd->shelf != NULL && shelf_find(group->configd->shelf, group->dgid) != NULL) {
-		copies_close_device(shelf_find(group->configd->shelf, group->dgid), NULL);
+
+	struct copies *copies = group->configd->shelf != NULL ? shelf_find(group->configd->shelf, group->dgid) : NULL;
+
+	if (copies != NULL) {
+		copies_close_device(copies, NULL);
 	}
 	backups_note_removal(group);
 	group_lease_drop_unused(group->configd, group->dgid);

@@ -362,20 +362,27 @@ static bool resync_end_is_confined(const Vx__Config *config, const Vx__Vol *vol,
 	return is_confined;
 }
 
+/* Returns the records to plan on: all of config, or the excerpt of a volume that the change is confined to. */
+static const Vx__Config *plan_records(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, bool is_confined,
+				      Vx__Config *excerpt)
+{
+	struct touched named = { 0 };
+
+	if (!is_confined) {
+		return config;
+	}
+	touched_volume(&named, vol_rid);
+	touched_excerpt(&named, config, &env->owners, excerpt);
+	return excerpt;
+}
+
 int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, const uint64_t *number,
 		    size_t count, struct plan **out_plan)
 {
-	const Vx__Vol *vol = config_vol_rid(config, vol_rid);
-	struct touched named = { 0 };
-	Vx__Config excerpt;
-	int error;
+	const bool is_confined = resync_end_is_confined(config, config_vol_rid(config, vol_rid), number, count);
+	Vx__Config excerpt = VX__CONFIG__INIT;
+	const int error = plan_synced(plan_records(config, env, vol_rid, is_confined, &excerpt), vol_rid, number, count, out_plan);
 
-	if (!resync_end_is_confined(config, vol, number, count)) {
-		return plan_synced(config, vol_rid, number, count, out_plan);
-	}
-	touched_volume(&named, vol_rid);
-	touched_excerpt(&named, config, &env->owners, &excerpt);
-	error = plan_synced(&excerpt, vol_rid, number, count, out_plan);
 	touched_free(&excerpt);
 	return error;
 }
@@ -383,16 +390,10 @@ int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64
 int plan_verify_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, uint64_t number,
 		    const Vx__Scrub *result, struct plan **out_plan)
 {
-	struct touched named = { 0 };
-	Vx__Config excerpt;
-	int error;
+	const bool is_confined = volume_stands_alone(config, config_vol_rid(config, vol_rid));
+	Vx__Config excerpt = VX__CONFIG__INIT;
+	const int error = plan_verified(plan_records(config, env, vol_rid, is_confined, &excerpt), vol_rid, number, result, out_plan);
 
-	if (!volume_stands_alone(config, config_vol_rid(config, vol_rid))) {
-		return plan_verified(config, vol_rid, number, result, out_plan);
-	}
-	touched_volume(&named, vol_rid);
-	touched_excerpt(&named, config, &env->owners, &excerpt);
-	error = plan_verified(&excerpt, vol_rid, number, result, out_plan);
 	touched_free(&excerpt);
 	return error;
 }
