@@ -2,6 +2,7 @@
 /* Messages of the schema, whatever their type. */
 #include "base/proto.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -47,7 +48,12 @@ static void proto_clone_value(const ProtobufCFieldDescriptor *field, void *value
 	}
 }
 
-static size_t proto_value_size(ProtobufCType type)
+static bool proto_is_number(ProtobufCType type)
+{
+	return type != PROTOBUF_C_TYPE_STRING && type != PROTOBUF_C_TYPE_BYTES && type != PROTOBUF_C_TYPE_MESSAGE;
+}
+
+static inline size_t proto_value_size(ProtobufCType type)
 {
 	switch (type) {
 	case PROTOBUF_C_TYPE_INT32:
@@ -115,15 +121,15 @@ void *proto_clone(const void *message)
 		if (field->label == PROTOBUF_C_LABEL_REPEATED) {
 			proto_clone_list(field, *(const size_t *)quantifier,
 					 (uint8_t **)(void *)(copy + field->offset));
-		} else if ((field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) == 0 ||
-			   *(const uint32_t *)quantifier == field->id) {
+		} else if (!proto_is_number(field->type) && ((field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) == 0 ||
+							     *(const uint32_t *)quantifier == field->id)) {
 			proto_clone_value(field, copy + field->offset);
 		}
 	}
 	return copy;
 }
 
-static bool proto_value_equal(const ProtobufCFieldDescriptor *field, const void *a, const void *b)
+static bool proto_content_equal(const ProtobufCFieldDescriptor *field, const void *a, const void *b)
 {
 	if (field->type == PROTOBUF_C_TYPE_STRING) {
 		const char *const *x = a, *const *y = b; /* NULL is an empty one, too */
@@ -135,12 +141,22 @@ static bool proto_value_equal(const ProtobufCFieldDescriptor *field, const void 
 
 		return x->len == y->len && (x->len == 0 || memcmp(x->data, y->data, x->len) == 0);
 	}
-	if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
-		const void *const *x = a, *const *y = b;
 
-		return *x == *y || (*x != NULL && *y != NULL && proto_equal(*x, *y));
+	const void *const *x = a, *const *y = b;
+
+	return *x == *y || (*x != NULL && *y != NULL && proto_equal(*x, *y));
+}
+
+static_assert(sizeof(protobuf_c_boolean) == sizeof(uint32_t), "a number has 32 or 64 bits");
+
+/* Most fields are numbers. With a constant length the compiler compares them without a call. */
+static inline bool proto_value_equal(const ProtobufCFieldDescriptor *field, const void *a, const void *b)
+{
+	if (!proto_is_number(field->type)) {
+		return proto_content_equal(field, a, b);
 	}
-	return memcmp(a, b, proto_value_size(field->type)) == 0;
+	return proto_value_size(field->type) == sizeof(uint64_t) ? memcmp(a, b, sizeof(uint64_t)) == 0 :
+								   memcmp(a, b, sizeof(uint32_t)) == 0;
 }
 
 static bool proto_list_equal(const ProtobufCFieldDescriptor *field, size_t count, const uint8_t *a,

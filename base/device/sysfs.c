@@ -5,11 +5,13 @@
 #include <ctype.h>
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/sysmacros.h>
+#include <unistd.h>
 
 #define MULTIPATH_PREFIX "mpath-"
 
@@ -29,14 +31,14 @@ int sysfs_block_dir(dev_t device, char *out_dir)
 bool sysfs_read(const char *dir, const char *name, char *out_text, size_t size)
 {
 	char path[PATH_MAX];
-	FILE *file = sysfs_join(dir, name, path) ? fopen(path, "re") : NULL;
+	const int fd = sysfs_join(dir, name, path) ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+	const ssize_t length = fd >= 0 ? read(fd, out_text, size - 1) : 0;
 
-	if (file == NULL || fgets(out_text, (int)size, file) == NULL) {
-		out_text[0] = '\0';
+	if (fd >= 0) {
+		close(fd);
 	}
-	if (file != NULL) {
-		fclose(file);
-	}
+	out_text[length > 0 ? length : 0] = '\0';
+	out_text[strcspn(out_text, "\n")] = '\0';
 
 	size_t start = strspn(out_text, " \t");
 	size_t end = strlen(out_text);

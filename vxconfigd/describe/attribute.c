@@ -37,7 +37,8 @@ static const struct {
 static bool word_is_listed(const char *word, const char *const *list, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
-		if (strcasecmp(word, list[i]) == 0) {
+		if (tolower((unsigned char)word[0]) == list[i][0] &&
+		    strcasecmp(word, list[i]) == 0) {
 			return true;
 		}
 	}
@@ -167,7 +168,9 @@ static void text_write(const char *text, FILE *out)
 
 void attribute_write_text(const char *name, const char *value, FILE *out)
 {
-	fprintf(out, "\t%s=", name);
+	fputc('\t', out);
+	fputs(name, out);
+	fputc('=', out);
 	text_write(value, out);
 	fputc('\n', out);
 }

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <stdio_ext.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -192,6 +193,7 @@ int backup_file_save(const char *path, const Vx__Config *config, const Vx__Descr
 	if (out == NULL) {
 		return -errno;
 	}
+	__fsetlocking(out, FSETLOCKING_BYCALLER);
 	fputs("# " FILE_SUM_BLANK "; remove this line if you edit the file.\n", out); /* D70 */
 	description_write_backup(config, head, style, out);
 	error = ferror(out) ? -ENOMEM : 0;

@@ -170,7 +170,7 @@ static void query_records(const struct ask *ask, Vx__Reply *reply)
 		query_groups(ask, reply);
 		return;
 	}
-	touched_excerpt(&chosen, group->config, &(struct owner_index){ 0 }, &excerpt);
+	touched_excerpt(&chosen, group->config, &group->owners, &excerpt);
 	PROTO_ADD(reply->group, reply->n_group, query_group_info(group, &excerpt));
 	touched_free(&excerpt);
 }

@@ -115,11 +115,14 @@ static int link_check_used(struct plan_work *work, const Vx__Vol *user, uint64_t
 /* Returns true if the plan copies the volume's plexes to something that is to stand alone. */
 static bool volume_is_copied(const struct plan_work *work, const Vx__Vol *vol)
 {
-	for_each_plex (plex, work->after) {
-		const Vx__Vol *part = plex_volume(work->after, plex);
+	const bool is_cached = volume_is_cached(vol);
 
-		if (part != NULL && volume_whole(work->after, part) == vol &&
-		    (plex->leaves || volume_is_cached(vol))) {
+	for_each_plex (plex, work->after) {
+		const bool may_count =
+			(plex->leaves || is_cached) && (vol->layered || plex->vol_rid == vol->rid);
+		const Vx__Vol *part = may_count ? plex_volume(work->after, plex) : NULL;
+
+		if (part != NULL && volume_whole(work->after, part) == vol) {
 			return true;
 		}
 	}
