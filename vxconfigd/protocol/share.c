@@ -95,10 +95,17 @@ static bool share_frees(const Vx__Config *base, const Vx__Delta *delta)
 	return frees;
 }
 
-static bool share_places(const Vx__Delta *delta)
+/* A subdisk that only joins another plex, as at the end of a move, takes no space. */
+static bool share_places(const Vx__Config *base, const Vx__Delta *delta)
 {
 	for (size_t i = 0; i < delta->n_put; i++) {
-		if (delta->put[i]->kind_case == VX__RECORD__KIND_SD) {
+		if (delta->put[i]->kind_case != VX__RECORD__KIND_SD) {
+			continue;
+		}
+
+		const Vx__Sd *sd = delta->put[i]->sd, *old = record_find(base, RECORD_SD, sd->rid);
+
+		if (old == NULL || old->dm_rid != sd->dm_rid || old->disk_offset != sd->disk_offset || old->len < sd->len) {
 			return true;
 		}
 	}
@@ -114,7 +121,7 @@ bool share_takes(const Vx__Config *base, const Vx__Propose *shared, const Vx__Pr
 	       vx__propose__get_packed_size(shared) + vx__propose__get_packed_size(next) <=
 		       VX_CPG_MSG_MAX - PACKET_OTHER_BYTES &&
 	       share_is_apart(shared->delta, next->delta) &&
-	       !(share_frees(base, shared->delta) && share_places(next->delta));
+	       !(share_frees(base, shared->delta) && share_places(base, next->delta));
 }
 
 static void share_join_delta(Vx__Delta *shared, const Vx__Delta *next)

@@ -146,6 +146,49 @@ START_TEST(what_is_freed_is_not_given_away)
 }
 END_TEST
 
+static Vx__Propose *propose_move_end(uint8_t id, const char *volume)
+{
+	Vx__Propose *made = propose(id, "vxassist -g data settag v1 a");
+	const Vx__Vol *vol = sample_vol(s, volume);
+	struct plan *plan = NULL;
+	uint64_t attach[VX_PLEXES_MAX];
+	size_t count = 0;
+
+	for_each_plex_of (plex, s->config, vol) {
+		if (plex->moves_for != 0) {
+			attach[count++] = plex->attach;
+		}
+	}
+	ck_assert_int_eq(plan_synced(s->config, vol->rid, attach, count, &plan), 0);
+	proto_free(made->delta);
+	made->delta = proto_clone(plan->delta);
+	sample_apply(s, plan);
+	plan_free(plan);
+	return made;
+}
+
+/* T15: the end of a move frees space, but takes none. */
+START_TEST(ends_of_moves_share_a_transaction)
+{
+	sample_do(s, "vxassist -g data make m1 10m d1");
+	sample_do(s, "vxassist -g data make m2 10m d1");
+	sample_do(s, "vxassist -g data move m1 !d1");
+	sample_do(s, "vxassist -g data move m2 !d1");
+	proto_free(base);
+	base = proto_clone(s->config);
+
+	Vx__Propose *shared = propose_move_end(1, "m1"), *next = propose_move_end(2, "m2");
+	Vx__Propose *making = propose(3, "vxassist -g data make m3 10m");
+
+	ck_assert(shared->delta->n_del_rid > 0 && next->delta->n_put > 0);
+	ck_assert(share_takes(base, shared, next));
+	ck_assert(!share_takes(base, shared, making));
+	proto_free(shared);
+	proto_free(next);
+	proto_free(making);
+}
+END_TEST
+
 START_TEST(neither_too_many_nor_too_large)
 {
 	Vx__Propose *shared = propose(1, "vxassist -g data make v3 10m");
