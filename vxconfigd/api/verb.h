@@ -83,11 +83,12 @@ struct verb {
 		const char *attrs; /* "*": any */
 	} sent;
 
-	bool changes;	  /* It changes a disk group, so the utility must learn the outcome. */
-	bool on_master;	  /* The master's queue carries it out. */
-	bool is_audited;  /* It changes something else, so vxconfigd records who typed it. */
-	bool any_verb;	  /* vxconfigd takes every other verb of the utility for this one. */
-	bool is_confined; /* Its planner reads and changes only the volumes that it names. */
+	bool changes;	 /* It changes a disk group, so the utility must learn the outcome. */
+	bool on_master;	 /* The master's queue carries it out. */
+	bool is_audited; /* It changes something else, so vxconfigd records who typed it. */
+	bool any_verb;	 /* vxconfigd takes every other verb of the utility for this one. */
+	/* Its planner needs only the volumes that so many operands name, and their relatives. */
+	unsigned int confined;
 	enum feature needs;
 	bool scans_first; /* It replaces, resizes or flushes disks, so the master scans them first.
 			   */

@@ -18,6 +18,7 @@
 #include "vxconfigd/metadata/group/staged_records.h"
 #include "vxconfigd/metadata/operation.h"
 #include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/plan_harm.h"
@@ -340,48 +341,46 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 	return 0;
 }
 
-/* V85: a generation may depend on a snapshot or an origin outside an excerpt. A site depends on all volumes. */
-static bool volume_stands_alone(const Vx__Config *config, const Vx__Vol *vol)
+/* Returns the records to plan on: the excerpt of the chosen volumes and their relatives, or all of config. */
+static const Vx__Config *plan_records(const Vx__Config *config, const struct plan_env *env, struct touched *chosen,
+				      Vx__Config *excerpt)
 {
-	return volume_is_flat(vol) && vol->since == 0 && vol->snapshot_of == 0 && vol->linked == 0 && vol->store == NULL &&
-	       config->dg->n_site == 0 && snapshot_first(config, vol) == NULL;
+	/* A site depends on all volumes. */
+	chosen->all = chosen->all || config->dg->n_site > 0;
+	touched_add_relatives(chosen, config);
+	if (chosen->all) {
+		return config;
+	}
+	touched_excerpt(chosen, config, &env->owners, excerpt);
+	return excerpt;
 }
 
-/* The end of an attach may dissociate a plex, which then lies outside every excerpt. That of a move does not. */
+const Vx__Config *plan_records_of(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, Vx__Config *excerpt)
+{
+	return plan_records(config, env, &(struct touched){ .vol_rid = { vol_rid }, .count = 1, .all = vol_rid == 0 }, excerpt);
+}
+
+/* The end of an attach may dissociate a plex, which then lies outside every excerpt. */
 static bool resync_end_is_confined(const Vx__Config *config, const Vx__Vol *vol, const uint64_t *number, size_t count)
 {
-	bool is_confined = volume_stands_alone(config, vol);
+	bool is_confined = vol != NULL;
 
 	for (size_t i = 0; is_confined && i < count; i++) {
 		is_confined = number[i] != vol->zeroing;
 		for_each_plex_of (plex, config, vol) {
-			is_confined &= !plex_is_attaching(plex) || plex->attach != number[i] ||
-				       (plex->moves_for != 0 && plex->replaces == 0 && !plex->leaves);
+			is_confined &= !plex_is_attaching(plex) || plex->attach != number[i] || (plex->replaces == 0 && !plex->leaves);
 		}
 	}
 	return is_confined;
 }
 
-/* Returns the records to plan on: all of config, or the excerpt of a volume that the change is confined to. */
-static const Vx__Config *plan_records(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, bool is_confined,
-				      Vx__Config *excerpt)
-{
-	struct touched named = { 0 };
-
-	if (!is_confined) {
-		return config;
-	}
-	touched_volume(&named, vol_rid);
-	touched_excerpt(&named, config, &env->owners, excerpt);
-	return excerpt;
-}
-
 int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, const uint64_t *number,
 		    size_t count, struct plan **out_plan)
 {
-	const bool is_confined = resync_end_is_confined(config, config_vol_rid(config, vol_rid), number, count);
 	Vx__Config excerpt = VX__CONFIG__INIT;
-	const int error = plan_synced(plan_records(config, env, vol_rid, is_confined, &excerpt), vol_rid, number, count, out_plan);
+	const Vx__Config *records = plan_records_of(config, env, vol_rid, &excerpt);
+	const bool is_confined = resync_end_is_confined(records, config_vol_rid(records, vol_rid), number, count);
+	const int error = plan_synced(is_confined ? records : config, vol_rid, number, count, out_plan);
 
 	touched_free(&excerpt);
 	return error;
@@ -390,9 +389,8 @@ int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64
 int plan_verify_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, uint64_t number,
 		    const Vx__Scrub *result, struct plan **out_plan)
 {
-	const bool is_confined = volume_stands_alone(config, config_vol_rid(config, vol_rid));
 	Vx__Config excerpt = VX__CONFIG__INIT;
-	const int error = plan_verified(plan_records(config, env, vol_rid, is_confined, &excerpt), vol_rid, number, result, out_plan);
+	const int error = plan_verified(plan_records_of(config, env, vol_rid, &excerpt), vol_rid, number, result, out_plan);
 
 	touched_free(&excerpt);
 	return error;
@@ -403,26 +401,23 @@ int plan_make(const Vx__Config *config, const Vx__Request *request, const struct
 {
 	const struct verb *verb = request_verb(request);
 	/* Every plan also detaches the plexes on stale disks, whichever volumes they belong to. */
-	struct touched named = { .all = config == NULL || config->staged != NULL || config->dg->n_site > 0 || env->setback.count > 0 ||
-					verb == NULL || !verb->is_confined };
-	Vx__Config excerpt;
-	int error;
+	struct touched named = { .all = config == NULL || config->staged != NULL || env->setback.count > 0 || verb == NULL ||
+					verb->confined == 0 };
+	Vx__Config excerpt = VX__CONFIG__INIT;
 
-	for (size_t i = 0; !named.all && i < request->n_operand; i++) {
-		const Vx__Vol *vol = config_vol(config, request->operand[i]);
+	for (size_t i = 0; !named.all && i < request->n_operand && i < verb->confined; i++) {
+		const Vx__Vol *vol = config_vol(config, request->operand[i]) ?: config_cache(config, request->operand[i]);
 
 		/* V176: the checksums may need free space, which an excerpt does not show. */
-		if (volume_stands_alone(config, vol) && !(verb->id == VERB_vxvol_verify && vol->checksums)) {
+		if (vol != NULL && !(verb->id == VERB_vxvol_verify && vol->checksums)) {
 			touched_volume(&named, vol->rid);
 		} else {
 			named.all = true;
 		}
 	}
-	if (named.all) {
-		return plan_make_whole(config, request, env, out_plan, reply);
-	}
-	touched_excerpt(&named, config, &env->owners, &excerpt);
-	error = plan_make_whole(&excerpt, request, env, out_plan, reply);
+
+	const int error = plan_make_whole(plan_records(config, env, &named, &excerpt), request, env, out_plan, reply);
+
 	touched_free(&excerpt);
 	return error;
 }

@@ -36,6 +36,12 @@ size_t plan_room(const Vx__Config *config, uint32_t protocol);
 /* Returns the group of -g or of vxdg's operand, or NULL. The name belongs to the request. */
 const char *plan_group(const Vx__Request *request);
 
+/*
+ * Returns the records on which to plan a change of one volume: an excerpt with its relatives, or
+ * else config. The caller initializes *excerpt, and frees it with touched_free() in both cases.
+ */
+const Vx__Config *plan_records_of(const Vx__Config *config, const struct plan_env *env,
+				  uint64_t vol_rid, Vx__Config *excerpt);
 /* As plan_synced(), but on an excerpt where that will do. Of env it uses only the owners. */
 int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid,
 		    const uint64_t *number, size_t count, struct plan **out_plan);

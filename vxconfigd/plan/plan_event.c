@@ -7,6 +7,7 @@
 #include <sys/param.h>
 
 #include "base/errors.h"
+#include "vxconfigd/metadata/record/touched.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/plan.h"
@@ -104,11 +105,17 @@ int plan_instant_event(const Vx__Config *config, const struct plan_env *env,
 	if (may_grow && cache_grow(config, env, vol, out_plan) == 0) {
 		return 0;
 	}
-	struct plan_work work = plan_automatic_begin(config, env);
+	Vx__Config excerpt = VX__CONFIG__INIT;
+	struct plan_work work =
+		plan_automatic_begin(plan_records_of(config, env, vol->rid, &excerpt), env);
 	struct plan *plan = NULL;
 
 	event_apply(&work, event);
-	if (plan_automatic_end(&work, true, &plan) != 0 || delta_is_empty(plan->delta)) {
+
+	const int error = plan_automatic_end(&work, true, &plan);
+
+	touched_free(&excerpt);
+	if (error != 0 || delta_is_empty(plan->delta)) {
 		plan_free(plan);
 		return -VX_E_STALE;
 	}

@@ -8,6 +8,8 @@
 #include "tests/unit/lib/suite.h"
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
 #include "vxconfigd/metadata/record/revision.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/plan/plan_event.h"
 
 #define VOLUMES 8
 #define SEEDS 8
@@ -46,6 +48,27 @@ static void random_command(unsigned int *seed, char *out_line, size_t size)
 		"vxvol -g data -o slow=5 start v# v+",
 		"vxvol -g data stop v#",
 		"vxvol -g data -f stop v# v+",
+		"vxassist -g data settag v# v+ a=+",
+		"vxassist -g data removetag v# v+",
+		"vxassist -g data replacetag v# a v+",
+		"vxvol -g data resync v#",
+		"vxsnap -g data make source=v#/newvol=s+/cachesize=1m",
+		"vxsnap -g data make source=v#/newvol=s+/cache=c0",
+		"vxsnap -g data make source=v#/snapvol=v+",
+		"vxsnap -g data make source=v#/newvol=v+/plex=v#-02",
+		"vxsnap -g data restore v# source=v+",
+		"vxsnap -g data restore v# source=s+",
+		"vxvol -g data stop s#",
+		"vxvol -g data start s#",
+		"vxvol -g data verify s#",
+		"vxedit -g data -rf rm s#",
+		"vxsnap -g data syncpause v#",
+		"vxsnap -g data syncresume v#",
+		"vxcache -g data make c0 cachevolname=v#",
+		"vxcache -g data set autogrow=on c0",
+		"vxcache -g data stop c0",
+		"vxcache -g data start c0",
+		"vxedit -g data -rf rm v#",
 	};
 	char first = (char)('0' + pick(seed, VOLUMES)), second = (char)('0' + pick(seed, VOLUMES));
 
@@ -207,6 +230,49 @@ static bool end_both_ways(struct sample *s, const Vx__Vol *vol)
 	return true;
 }
 
+/* Reports on a store as vxiod does. Returns true if that changed the group. */
+static bool report_both_ways(struct sample *s, const Vx__Vol *user, unsigned int *seed)
+{
+	static const Vx__InstantNeed needs[] = { VX__INSTANT_NEED__INSTANT_FORMATTED,
+						 VX__INSTANT_NEED__INSTANT_FILLED,
+						 VX__INSTANT_NEED__INSTANT_FAILED };
+	const Vx__Vol *store =
+		user->link != NULL ? config_vol_rid(s->config, user->link->store_rid) : NULL;
+	Vx__IodInstant event = VX__IOD_INSTANT__INIT;
+	struct plan *plan = NULL, *whole = NULL;
+
+	if (store == NULL || store->store == NULL) {
+		return false;
+	}
+	event.vol_rid = store->rid;
+	event.need = needs[pick(seed, VX_COUNT_OF(needs))];
+	event.need = event.need == needs[1] && volume_is_cached(user) ? needs[2] : event.need;
+	event.first = event.need == needs[0] ? store->store->id : user->link->id;
+	event.last = event.need == needs[2] ? user->link->id : 0;
+	event.source_rid = user->link->source_rid;
+
+	const int error = plan_instant_event(s->config, &s->env, &event, &plan);
+
+	/* A group with a site is never cut down to an excerpt. */
+	Vx__Tag site = VX__TAG__INIT, *sites = &site;
+
+	site.name = (char *)"east";
+	site.value = (char *)"ACTIVE";
+	s->config->dg->site = &sites;
+	s->config->dg->n_site = 1;
+	ck_assert_int_eq(plan_instant_event(s->config, &s->env, &event, &whole), error);
+	s->config->dg->site = NULL;
+	s->config->dg->n_site = 0;
+	if (plan == NULL) {
+		return false;
+	}
+	compare_plans(plan, whole);
+	commit(s, revise_both_ways(s, plan->delta));
+	plan_free(whole);
+	plan_free(plan);
+	return true;
+}
+
 TEST_CASE("all", .timeout_s = 120);
 
 START_LOOP_TEST(commands_have_the_same_results, 0, SEEDS)
@@ -235,6 +301,49 @@ START_LOOP_TEST(ends_of_copies_have_the_same_results, 0, SEEDS)
 	}
 	ck_assert_uint_gt(ends, 30);
 	group_free(s);
+}
+END_TEST
+
+/* v0 and v1 share a cache, v3 is a full-sized snapshot of v2, and v4 has no relatives. */
+static struct sample *group_create_with_snapshots(void)
+{
+	struct sample *s = group_create();
+	char line[128];
+
+	for (int i = 0; i < 6; i++) {
+		snprintf(line, sizeof(line), "vxassist -g data make v%d 2m%s", i,
+			 i % 2 == 0 ? " layout=mirror logtype=drl" : "");
+		sample_do(s, line);
+	}
+	sample_do(s, "vxcache -g data make c0 cachevolname=v5");
+	sample_do(s, "vxcache -g data start c0");
+	sample_do(s, "vxsnap -g data make source=v0/newvol=s0/cache=c0");
+	sample_do(s, "vxsnap -g data make source=v1/newvol=s1/cache=c0");
+	sample_do(s, "vxsnap -g data make source=v2/newvol=s2/cachesize=1m");
+	sample_do(s, "vxsnap -g data make source=v2/snapvol=v3");
+	return s;
+}
+
+/* Invalid snapshots soon block most commands, so each group lives only briefly. */
+START_LOOP_TEST(reports_on_stores_have_the_same_results, 0, SEEDS)
+{
+	unsigned int seed = (unsigned int)_i, changes = 0;
+
+	for (int round = 0; round < 10; round++) {
+		struct sample *s = group_create_with_snapshots();
+
+		for (int i = 0; i < 200; i++) {
+			run_random_command(s, &seed);
+			if (s->config->n_vol > 0) {
+				const Vx__Vol *vol = s->config->vol[pick(&seed, s->config->n_vol)];
+
+				changes +=
+					!end_both_ways(s, vol) && report_both_ways(s, vol, &seed);
+			}
+		}
+		group_free(s);
+	}
+	ck_assert_uint_gt(changes, 20);
 }
 END_TEST
 

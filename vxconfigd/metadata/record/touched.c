@@ -5,6 +5,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "base/limits.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/freed.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -30,6 +31,27 @@ void touched_volume(struct touched *touched, uint64_t vol_rid)
 		touched->all = true;
 	} else {
 		touched->vol_rid[touched->count++] = vol_rid;
+	}
+}
+
+void touched_add_relatives(struct touched *touched, const Vx__Config *config)
+{
+	for (size_t known = 0; !touched->all && known < touched->count;) {
+		known = touched->count;
+		for (size_t i = 0; i < config->n_vol; i++) {
+			const Vx__Vol *vol = config->vol[i];
+			const uint64_t rid[] = { vol->rid, vol->snapshot_of, vol->link != NULL ? vol->link->source_rid : 0,
+						 vol->link != NULL ? vol->link->store_rid : 0 };
+			bool is_related = false;
+
+			for (size_t k = 0; k < VX_COUNT_OF(rid); k++) {
+				is_related |= rid[k] != 0 && touched_has(touched, rid[k]);
+			}
+			for (size_t k = 0; is_related && k < VX_COUNT_OF(rid); k++) {
+				touched_volume(touched, rid[k]);
+			}
+			touched->all |= is_related && !volume_is_flat(vol);
+		}
 	}
 }
 

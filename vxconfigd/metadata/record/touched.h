@@ -42,6 +42,11 @@ void touched_excerpt(const struct touched *touched, const Vx__Config *config,
 bool touched_has(const struct touched *touched, uint64_t vol_rid);
 /* Adds one volume. */
 void touched_volume(struct touched *touched, uint64_t vol_rid);
+/*
+ * Adds the origins, snapshots and stores of the volumes, and theirs in turn. Sets "all" if one of them has layers.
+ * V85, V138: what a plan makes of a volume may depend on each of these.
+ */
+void touched_add_relatives(struct touched *touched, const Vx__Config *config);
 void touched_free(Vx__Config *part);
 
 #endif
