@@ -37,8 +37,7 @@ static const struct {
 static bool word_is_listed(const char *word, const char *const *list, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
-		if (tolower((unsigned char)word[0]) == list[i][0] &&
-		    strcasecmp(word, list[i]) == 0) {
+		if (strcasecmp(word, list[i]) == 0) {
 			return true;
 		}
 	}
@@ -168,9 +167,7 @@ static void text_write(const char *text, FILE *out)
 
 void attribute_write_text(const char *name, const char *value, FILE *out)
 {
-	fputc('\t', out);
-	fputs(name, out);
-	fputc('=', out);
+	fprintf(out, "\t%s=", name);
 	text_write(value, out);
 	fputc('\n', out);
 }

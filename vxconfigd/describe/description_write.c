@@ -154,9 +154,7 @@ static void disk_write_udid(const struct description_writer *writer, const Vx__D
 /* Returns true for a field that the reader would choose anew if it were left out. */
 static bool field_is_always_written(const ProtobufCFieldDescriptor *field)
 {
-	return (field->offset == offsetof(Vx__Vol, minor) && strcmp(field->name, "minor") == 0) ||
-	       (field->offset == offsetof(Vx__Sd, disk_offset) &&
-		strcmp(field->name, "disk_offset") == 0);
+	return strcmp(field->name, "minor") == 0 || strcmp(field->name, "disk_offset") == 0;
 }
 
 void description_write_attributes(const struct description_writer *writer, const void *record)
@@ -181,8 +179,7 @@ void description_write_attributes(const struct description_writer *writer, const
 	for (unsigned int i = 0; i < type->n_fields; i++) {
 		const ProtobufCFieldDescriptor *field = &type->fields[i];
 
-		if ((field->type != PROTOBUF_C_TYPE_STRING || strcmp(field->name, "name") != 0) &&
-		    !attribute_is_link(field)) {
+		if (strcmp(field->name, "name") != 0 && !attribute_is_link(field)) {
 			attribute_write(record, field,
 					writer->style->brief && !field_is_always_written(field),
 					writer->out);
