@@ -388,10 +388,29 @@ path_loss() {
 	check "the path returns" lab disk-heal "$victim" "$picked"
 }
 
+failed_flushes() {	# failed_flushes NODE VOLUME
+	on "$1" grep -c "vol=$2: a flush has failed" /var/log/vxha/vxiod.log || true
+}
+
+# A flush that the disks fail as the outage begins cannot wait (V55). The manual says to restart that service.
 array_outage() {
+	local service
+	local -A host before
+
+	for service in db files; do
+		host[$service]=$(node_of $service-fs)
+		before[$service]=$(failed_flushes "${host[$service]}" $service)
+	done
 	NODES=all check "all disks fail" lab_everywhere disk-fail $DISKS
 	sleep 3
 	NODES=all check "... and return" lab_everywhere disk-heal $DISKS
+	wait_for 240 "the group is sound again" on a vxstatus
+	for service in db files; do
+		[ "$(failed_flushes "${host[$service]}" $service)" != "${before[$service]}" ] || continue
+		excused+=" ${host[$service]}"
+		check "$service is restarted, because its flush has failed" on a sh -ec "pcs resource disable $service --wait=180
+			pcs resource cleanup $service; pcs resource enable $service --wait=180"
+	done
 }
 
 # The new file leaves unflushed writes in the disks' caches. Pacemaker's history of fencings ends with the power.

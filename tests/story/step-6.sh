@@ -7,7 +7,7 @@ story_6_title="A slave loses power in the middle of its writes"
 others_of() {
 	local n
 	for n in $NODES; do
-		[ "$n" = "$1" ] || echo "$n"
+		[[ " $* " == *" $n "* ]] || echo "$n"
 	done
 }
 

@@ -52,9 +52,13 @@ enum io_kind io_kind_of_hole(uint64_t offset, uint64_t length)
 
 void io_done(struct io_request *request, int error)
 {
-	if (error == 0 || !stranded_keep(request)) {
-		io_count_end(request, error);
+	if (error != 0 && stranded_keep(request)) {
+		return;
 	}
+	if (error != 0 && request->kind == IO_FLUSH && request->vio->dead == 0) {
+		io_trouble(request->vio, TROUBLE_FLUSH, NULL, 0, 0, error);
+	}
+	io_count_end(request, error);
 }
 
 void io_count_end(struct io_request *request, int error)

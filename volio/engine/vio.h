@@ -133,6 +133,7 @@ enum trouble_kind {
 	TROUBLE_REWRITTEN, /* a write has reached sectors that are listed as unreadable (V98) */
 	TROUBLE_LATE, /* of no plex: the disks are to be probed (V170) */
 	TROUBLE_BLANK, /* of no plex: the owner is to be asked for zeroes (V242) */
+	TROUBLE_FLUSH, /* of no plex: an application gets an error for its flush (V55) */
 	TROUBLE_KINDS,
 };
 

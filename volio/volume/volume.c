@@ -251,6 +251,10 @@ static void volume_on_trouble(struct mail *mail)
 		disk_probe_around(volume);
 	} else if (trouble->kind == TROUBLE_STRANDED) {
 		control_stranded(volume);
+	} else if (trouble->kind == TROUBLE_FLUSH) {
+		log_err("dg=%s vol=%s: a flush has failed, so the writes since the last one may be lost: %s. When the disks "
+			"are back, restart what uses the volume",
+			volume->conf->group, volume->conf->name, vx_strerror(trouble->error));
 	} else {
 		control_plex_error(volume, trouble->plex_rid, trouble->offset, trouble->length,
 				   trouble->kind == TROUBLE_WRITE, trouble->error);
