@@ -26,7 +26,7 @@ static const char *const names[] = { "east", "west" };
 static uint32_t last_stamp[VX_COUNT_OF(names)];
 /* What each volume held then. */
 static struct model_volume *point[VX_COUNT_OF(names)][MODEL_VOLUMES_MAX];
-/* The blocks that were not flushed when an array of the site lost its cache. */
+/* The blocks that were unflushed or being written when an array of the site lost its cache. */
 static bool was_cached[VX_COUNT_OF(names)][MODEL_VOLUMES_MAX][MODEL_BLOCKS_MAX];
 /* When the last configuration with an offline site was replaced. */
 static uint64_t offline_until_us;
@@ -157,7 +157,8 @@ void sites_lose_cache(unsigned int disk)
 	for (size_t i = 0; i < model.count; i++) {
 		for (uint32_t block = 0; block < model.volume[i]->blocks; block++) {
 			was_cached[disk % 2][i][block] |=
-				model.volume[i]->block[block].cached_us != 0;
+				model.volume[i]->block[block].cached_us != 0 ||
+				model.volume[i]->block[block].user != NULL;
 		}
 	}
 }
