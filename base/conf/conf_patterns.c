@@ -48,6 +48,25 @@ size_t conf_pattern_length(const char *list)
 	return length;
 }
 
+void conf_patterns_glob(const char *list, glob_t *paths)
+{
+	int flags = GLOB_BRACE;
+
+	for (list += strspn(list, " \t"); *list != '\0'; list += strspn(list, " \t")) {
+		char *one = strndup(list, conf_pattern_length(list));
+
+		if (one == NULL) {
+			abort();
+		}
+		/* What cannot be looked at holds no disk for us; a pattern without a match is no
+		 * mistake. */
+		glob(one, flags, NULL, paths);
+		flags |= GLOB_APPEND;
+		list += strlen(one);
+		free(one);
+	}
+}
+
 static void put(struct scanner *scan, const char *bytes, size_t length)
 {
 	if (scan->pattern == NULL) {

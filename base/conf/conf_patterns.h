@@ -3,6 +3,7 @@
 #ifndef VX_BASE_CONF_CONF_PATTERNS_H
 #define VX_BASE_CONF_CONF_PATTERNS_H
 
+#include <glob.h>
 #include <stdio.h>
 
 /*
@@ -14,6 +15,8 @@ const char *conf_patterns_parse(const char *typed, FILE *out, const char **out_a
 
 /* Returns the length of the first pattern of a list that conf_patterns_parse() wrote. */
 size_t conf_pattern_length(const char *list);
+/* Fills paths, which is zeroed, with what the patterns of such a list match. It blocks. */
+void conf_patterns_glob(const char *list, glob_t *paths);
 
 /*
  * Returns the quote that closes the one at `at` within text, or NULL if none opens there. A quote

@@ -64,6 +64,8 @@ SCENARIOS = {
         work vxsnap @ print
         work vxrelayout @ status
         work vxsplitlines @ ?
+        work vxrescue list
+        among vxrescue copy data/v1 /dev/null
         among vxtask list
         among vxtask monitor
         work vxnotify notify :: timeout 0.3 vxnotify ?

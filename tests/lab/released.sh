@@ -425,15 +425,20 @@ journals_have_grown() {	# to the sizes in its caller's array "least"
 	done
 }
 
+stamps_are_whole() {	# stamps_are_whole NODE PATH VOLUME [OPTION of stamp check]
+	local node journals=()
+
+	for node in $NODES; do
+		journals+=(--journal "$WORK/journal.$3.$node")
+	done
+	on "$1" "$STAMP" check "$2" --volume "$3" "${journals[@]}" "${@:4}"
+}
+
 data_is_whole() {	# data_is_whole NODE [OPTION of stamp check]
-	local device node journals
+	local device
 
 	for device in $STAMPED; do
-		journals=()
-		for node in $NODES; do
-			journals+=(--journal "$WORK/journal.${device##*/}.$node")
-		done
-		on "$1" "$STAMP" check "/dev/vx/$device" --volume "${device##*/}" "${journals[@]}" "${@:2}" || return 1
+		stamps_are_whole "$1" "/dev/vx/$device" "${device##*/}" "${@:2}" || return 1
 	done
 	on "$1" cmp "$WORK/fixed" $FIXED
 }

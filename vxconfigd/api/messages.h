@@ -18,6 +18,7 @@
 #include "vxconfigd/api/messages_instant.h"
 #include "vxconfigd/api/messages_print.h"
 #include "vxconfigd/api/messages_private.h"
+#include "vxconfigd/api/messages_rescue.h"
 #include "vxconfigd/api/messages_restore.h"
 #include "vxconfigd/api/messages_relayout.h"
 #include "vxconfigd/api/messages_site.h"

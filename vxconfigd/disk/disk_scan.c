@@ -43,22 +43,8 @@ static dev_t glob_device(const char *path)
 static void glob_run(struct worker_job *base)
 {
 	struct glob_job *job = (struct glob_job *)base;
-	const char *rest = job->set->patterns;
-	int flags = GLOB_BRACE;
 
-	for (rest += strspn(rest, " \t"); *rest != '\0'; rest += strspn(rest, " \t")) {
-		char *one = strndup(rest, conf_pattern_length(rest));
-
-		if (one == NULL) {
-			abort();
-		}
-		/* What cannot be looked at holds no disk for us; a pattern without a match is no
-		 * mistake. */
-		glob(one, flags, NULL, &job->paths);
-		flags |= GLOB_APPEND;
-		rest += strlen(one);
-		free(one);
-	}
+	conf_patterns_glob(job->set->patterns, &job->paths);
 	job->device = proto_grow(NULL, job->paths.gl_pathc, sizeof(*job->device));
 	for (size_t i = 0; i < job->paths.gl_pathc; i++) {
 		job->device[i] = glob_device(job->paths.gl_pathv[i]);

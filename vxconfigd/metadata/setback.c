@@ -49,7 +49,7 @@ uint64_t setback_doubt_rid(const struct setback *setback, const Vx__Dm *dm, cons
 	return missed > stamp->doubt_rid ? missed : stamp->doubt_rid; /* a restored label may doubt more (D34) */
 }
 
-static bool setback_doubts(const struct setback *setback, const Vx__Plex *plex)
+bool setback_doubts(const struct setback *setback, const Vx__Plex *plex)
 {
 	for (size_t i = 0; i < setback->count; i++) {
 		if (setback->plex_rid[i] == plex->rid) {

@@ -48,6 +48,7 @@ declare -A COMMANDS=(
 	[vxplex cp]='-g data cp o t-01'
 	[vxplex dis]='-g data -o rm dis t-01'
 	[vxplex mv]='-g data mv o-01 t-01'
+	[vxrescue copy]="copy data/o $RAW/@"
 	[vxresize resize]='-g data @ 64k'
 	[vxsd dis]='-g data -o rm dis d1-01'
 	[vxsd mv]='-g data mv d3-01 d1-01'

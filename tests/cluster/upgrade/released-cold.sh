@@ -34,6 +34,18 @@ groups_activate() {
 	done
 }
 
+rescue_is_whole() {
+	local device
+
+	for device in $STAMPED dsk/more/fixed dsk/away/vol; do
+		on a sh -c "vxrescue copy ${device#*/} $WORK/rescued.${device##*/} /dev/vxdisk/*" || return 1
+	done
+	for device in $STAMPED; do
+		stamps_are_whole a "$WORK/rescued.${device##*/}" "${device##*/}" || return 1
+	done
+	cmp "$WORK/fixed" "$WORK/rescued.fixed" && cmp "$WORK/fixed" "$WORK/rescued.vol"
+}
+
 released_need
 lab_start 3 --disks $DISK_COUNT --size 192
 cluster_start
@@ -66,6 +78,7 @@ for node in $NODES; do
 	lab product "$node" "$NEW_BUILD"
 	lab boot "$node"
 done
+check "vxrescue gets every acknowledged write from the disks alone" rescue_is_whole
 level_change
 cluster_start
 for node in $NODES; do

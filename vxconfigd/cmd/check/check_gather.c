@@ -73,14 +73,7 @@ static size_t count_devices(const char *patterns)
 	glob_t paths = { 0 };
 	size_t count = 0;
 
-	for (const char *rest = patterns; *rest != '\0'; rest += strspn(rest, " ")) {
-		char *pattern = heap_text(rest);
-
-		pattern[conf_pattern_length(rest)] = '\0';
-		glob(pattern, GLOB_BRACE | (rest != patterns ? GLOB_APPEND : 0), NULL, &paths);
-		rest += strlen(pattern);
-		free(pattern);
-	}
+	conf_patterns_glob(patterns, &paths);
 
 	struct json_object *seen = facts_new();
 

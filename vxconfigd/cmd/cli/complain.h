@@ -22,6 +22,7 @@
 	RESTORE_CMD_MESSAGES(X) \
 	GROUP_CMD_MESSAGES(X) \
 	BACKUP_CMD_MESSAGES(X) \
+	RESCUE_CMD_MESSAGES(X) \
 	X(HOOK_FAILED, 1161, WARNING, INVAL, "Hook %s: failed for the event %s: %s") \
 	X(NOTIFY_TIMEOUT, 1162, ERROR, TIMEOUT, "only %u of %u events came within %u seconds") \
 	X(METRICS_WHOLE, 1163, ERROR, USAGE, "--prometheus prints all metrics, and takes no name and no option but --output") \

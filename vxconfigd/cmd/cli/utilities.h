@@ -35,6 +35,7 @@
 	X(vxunreloc) \
 	X(vxreattach) \
 	X(vxrelayout) \
+	X(vxrescue) \
 	X(vxresize) \
 	X(vxsplitlines) \
 	X(vxcache) \
