@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "tests/unit/lib/suite.h"
 #include "vxconfigd/cmd/cli/default_group.h"
+#include "vxconfigd/cmd/cli/qualified_name.h"
 #include "vxconfigd/cmd/cli/usage.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 
@@ -63,6 +65,83 @@ static const struct {
 	{ &vxdg_tool, "vxdg -k adddisk sdb=sdc", "dg1", "", false },
 	{ &vxdg_tool, "vxdg rmdisk sdc", "dg2", "", false },
 };
+
+/* Returns the group and the words of the request, separated by blanks. */
+static const char *parsed(const struct tool *tool, const char *typed, char out[VX_REASON_MAX])
+{
+	char *line = strdup(typed), *argv[WORDS_MAX + 1] = { NULL };
+	struct command *command = NULL;
+	int argc = 0, exit_code = 0;
+
+	for (char *word = strtok(line, " "); word != NULL; word = strtok(NULL, " ")) {
+		argv[argc++] = word;
+	}
+	ck_assert_int_eq(command_parse(tool, argc, argv, stderr, &command, &exit_code), 0);
+
+	const Vx__Request *request = command_request(command);
+
+	snprintf(out, VX_REASON_MAX, "%s:", request->group);
+	for (size_t i = 0; i < request->n_operand; i++) {
+		text_append(out, VX_REASON_MAX, " %s", request->operand[i]);
+	}
+	for (size_t i = 0; i < request->n_attr; i++) {
+		text_append(out, VX_REASON_MAX, " %s=%s", request->attr[i]->key,
+			    request->attr[i]->value);
+	}
+	command_free(command);
+	free(line);
+	return out;
+}
+
+static const struct {
+	const struct tool *tool;
+	const char *line, *meant;
+} qualified[] = {
+	{ &vxresize_tool, "vxresize data/db +1g", "data: db +1g" },
+	{ &vxassist_tool, "vxassist -g data move data/db !data/d1", "data: db !d1" },
+	{ &vxvol_tool, "vxvol stop data/db other/db", "data: db other/db" },
+	{ &vxvol_tool, "vxvol -g data stop other/db", "data: other/db" },
+	{ &vxvol_tool, "vxvol stop /dev/vx/dsk/data/db", ": /dev/vx/dsk/data/db" },
+	{ &vxedit_tool, "vxedit set comment=a/b data/db", "data: db comment=a/b" },
+	{ &vxsnap_tool, "vxsnap make source=data/db/newvol=s", "data: source=db/newvol=s" },
+	{ &vxsnap_tool, "vxsnap make source=db/newvol=s", ": source=db/newvol=s" },
+	{ &vxsnap_tool, "vxsnap restore data/db source=data/s", "data: db source=s" },
+	{ &vxbackup_tool, "vxbackup make data/db data/db", "data: data/db db" },
+	{ &vxbackup_tool, "vxbackup restore old/db data/db=new", "data: old/db db=new" },
+	{ &vxdg_tool, "vxdg -g mapper adddisk mapper/lun1", "mapper: mapper/lun1" },
+	{ &vxdisk_tool, "vxdisk resize mapper/lun1", ": mapper/lun1" },
+};
+
+START_LOOP_TEST(test_a_name_may_have_its_group, 0, VX_COUNT_OF(qualified))
+{
+	char text[VX_REASON_MAX];
+
+	ck_assert_str_eq(parsed(qualified[_i].tool, qualified[_i].line, text), qualified[_i].meant);
+}
+END_TEST
+
+/* A path in the help of a new verb needs a word that qualified_name.c knows. */
+START_LOOP_TEST(test_each_volume_may_have_its_group, 0, VERB_COUNT)
+{
+	const struct verb *verb = &verb_table[_i];
+	Vx__Request request = VX__REQUEST__INIT;
+	char word[] = "data/db";
+
+	if (verb->group == GROUP_UNUSED || verb->operands == NULL) {
+		return;
+	}
+	ck_assert_ptr_null(strstr(verb->operands, "FILE"));
+	ck_assert_ptr_null(strstr(verb->operands, "PATH"));
+	if (strstr(verb->operands, "VOLUME") != NULL ||
+	    strstr(verb->operands, "SNAPSHOT") != NULL) {
+		request.n_operand = 1;
+		qualified_name_split(verb, &request, word);
+		ck_assert_str_eq(word, "db");
+		ck_assert_str_eq(request.group, "data");
+		free(request.group);
+	}
+}
+END_TEST
 
 START_LOOP_TEST(test_group_of_the_object, 0, VX_COUNT_OF(cases))
 {

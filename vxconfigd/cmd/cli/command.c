@@ -14,6 +14,7 @@
 #include "vxconfigd/cmd/cli/command_scan.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/heap.h"
+#include "vxconfigd/cmd/cli/qualified_name.h"
 #include "vxconfigd/cmd/cli/suggest.h"
 #include "vxconfigd/cmd/cli/vxvm_options.h"
 
@@ -198,6 +199,7 @@ static int command_take_words(struct command *command, size_t first, FILE *err)
 		char word[VXVM_OPTION_SIZE];
 
 		snprintf(word, sizeof(word), "%s", command->scan.word[i]);
+		qualified_name_split(command->verb, request, word);
 
 		/* After "--" an operand may look like a word of -o. */
 		int exit_code = word[0] != '-' ? vxvm_option_translate(command->tool->name, command->verb, word, err) : 0;

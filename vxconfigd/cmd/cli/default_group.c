@@ -20,7 +20,6 @@
 
 #define ALIAS "defaultdg"
 #define VARIABLE "VXVM_DEFAULTDG"
-#define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
 
 /* No volume holds the root file system, so bootdg names no group either. */
 static bool name_means_none(const char *name)

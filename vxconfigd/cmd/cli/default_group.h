@@ -13,6 +13,7 @@
 #include "vxconfigd/cmd/cli/client.h"
 #include "vxconfigd/cmd/cli/command.h"
 
+#define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
 #define DEFAULT_GROUP_NONE "nodg"
 #define DEFAULT_GROUP_SIZE (VX_NAME_MAX + 1)
 
