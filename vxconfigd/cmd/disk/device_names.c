@@ -19,7 +19,10 @@ static bool device_is_called(const Vx__DiskInfo *disk, const char *name)
 
 static bool device_has_alias(const Vx__DiskInfo *disk, const char *name)
 {
-	bool found = strcmp(disk->target, name) == 0;
+	const size_t host = strlen(disk->exported_by);
+	bool found = strcmp(disk->target, name) == 0 ||
+		     (host > 0 && strncmp(name, disk->exported_by, host) == 0 &&
+		      name[host] == '_' && strcmp(name + host + 1, disk->device) == 0);
 
 	for (size_t i = 0; i < disk->n_alias && !found; i++) {
 		found = strcmp(disk->alias[i], name) == 0;

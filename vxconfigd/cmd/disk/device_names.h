@@ -3,7 +3,8 @@
  * Resolves the device names that the administrator types, on the node where they are typed (D27).
  *
  * A disk answers to its name in vxdisk list, to its kernel name, to any link to it with or without
- * the directory, and to the names of its paths.
+ * the directory, and to the names of its paths. An exported disk also answers to NODE_DEVICE on
+ * its own node.
  */
 #ifndef VX_CMD_DEVICE_NAMES_H
 #define VX_CMD_DEVICE_NAMES_H

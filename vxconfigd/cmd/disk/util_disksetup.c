@@ -13,6 +13,7 @@ static const struct tool_option vxdisksetup_options[] = {
 
 static const struct tool_example vxdisksetup_examples[] = {
 	{ "prepare a disk for a disk group", "vxdisksetup -i sdb" },
+	{ "also serve it to the other nodes", "vxdisksetup -i sdb export" },
 	EXAMPLE_ROW_END,
 };
 

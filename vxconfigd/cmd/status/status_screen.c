@@ -8,6 +8,7 @@
 
 #include <json-c/json_object.h>
 
+#include "base/limits.h"
 #include "base/text.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/print/unit.h"
@@ -147,6 +148,8 @@ static void group_cells(struct table *table, const struct json_object *group)
 
 static void volume_cells(struct table *table, const struct json_object *volume)
 {
+	char nodes[VX_REASON_MAX] = "";
+
 	table_cell(table, "%s/%s", fact_text(volume, "group"), fact_text(volume, "name"));
 	text_cell(table, volume, "state");
 	text_cell(table, volume, "redundancy");
@@ -154,6 +157,13 @@ static void volume_cells(struct table *table, const struct json_object *volume)
 	table_cell(table, "%s/%s", fact_text(volume, "mirrors_up_to_date"),
 		   fact_text(volume, "mirrors"));
 	table_cell(table, "%s/%s", fact_text(volume, "logs_attached"), fact_text(volume, "logs"));
+	FACT_FOR_EACH (mount, volume, "mounts") {
+		if (!text_list_has(nodes, fact_text(mount, "node"))) {
+			text_append(nodes, sizeof(nodes), "%s%s", nodes[0] != '\0' ? " " : "",
+				    fact_text(mount, "node"));
+		}
+	}
+	table_cell(table, "%s", nodes);
 }
 
 static void disk_cells(struct table *table, const struct json_object *disk)
@@ -306,7 +316,8 @@ static void print_section(const struct json_object *model, const struct section 
 			  FILE *out)
 {
 	static const struct table_column column[] = { { 16, false }, { 9, false }, { 11, false },
-						      { 9, false },  { 9, false }, { 0, false } };
+						      { 9, false },  { 9, false }, { 9, false },
+						      { 0, false } };
 	size_t rows = 0;
 	bool has_rows = false;
 
@@ -369,7 +380,7 @@ void status_screen_print(const struct json_object *model, struct screen_style st
 		{ "hosts", "HOST DISKS STOPPABLE", always, host_can_stop, host_cells },
 		{ "data_links", "LINK STATE ENCRYPTION TOKEN ADDRESS", always, data_link_works,
 		  data_link_cells },
-		{ "volumes", "VOLUME STATE REDUNDANCY SIZE MIRRORS LOGS", is_top_volume,
+		{ "volumes", "VOLUME STATE REDUNDANCY SIZE MIRRORS LOGS MOUNTED", is_top_volume,
 		  volume_is_healthy, volume_cells },
 		{ "snapshots", "SNAPSHOT STATE ORIGIN FILLED TYPE CACHE", always, link_is_healthy,
 		  snapshot_cells },
