@@ -217,8 +217,7 @@ tasks_ended() {
 
 # All nodes are members, Pacemaker has nothing left to do, and node a is the master.
 all_joined() {
-	# shellcheck disable=SC2016 # the node expands it
-	eventually a 'test "$(vxclustadm nidmap | grep -c Joined)" = 3; crm_resource --wait --timeout 10s' &&
+	eventually a "test \$(vxclustadm nidmap | grep -c Joined) = $(wc -w <<<"$PAGE_NODES"); crm_resource --wait --timeout 10s" &&
 		lab run a vxclustadm setmaster a && tasks_ended
 }
 

@@ -61,6 +61,7 @@ site_is_lost() {
 
 check "three members start" members_start
 example shared-group three-nodes "a failure restarts the group on one node" group_restarts
+example file-system shared-group "the file system fails over" service_fails_over files-vol files-fs
 example postgresql shared-group "the database fails over" service_fails_over db-vol db-fs db-ip db-server
 example nfs shared-group "the server fails over" service_fails_over nfs-vol nfs-fs nfs-server nfs-export nfs-ip
 example luks shared-group "the encrypted file system fails over, and no monitor reads LUKS" vault_fails_over
