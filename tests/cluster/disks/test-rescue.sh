@@ -144,9 +144,9 @@ check "both disks are erased" on a sh -c "for disk in d5 d6; do dd if=/dev/zero 
 echo "# all nodes crash"
 read -r first place < <(on a vxprint -ht data/mirror | awk '$1 == "sd" && $3 == "mirror-01" { print $4, 2048 + $5 }')
 for node in $NODES; do
-	check "node $node stands still" lab pause "$node" vxclustd
+	inject_now "node $node stands still" lab pause "$node" vxclustd
 done
-check "they lose power, and a boots without vxha" eval 'lab crash a && lab crash b && lab boot a && not on a pgrep "^vx"'
+inject_now "they lose power, and a boots without vxha" eval 'lab crash a && lab crash b && lab boot a && not on a pgrep "^vx"'
 sums=$(disk_sums)
 check "each layout is copied" all_are_copied
 check "a pipe gets the same" on a sh -c "vxrescue copy data/stripe-mirror - | cmp - $WORK/stripe-mirror"
@@ -193,7 +193,7 @@ flip 0 "$WORK/image.d1" && flip 1 "$WORK/image.d1"
 check "a damaged label is named" eval 'refuses "none of the 1 devices" data/mirror "$WORK/image.d1" && said "image.d1: is left out: .*label"'
 dd if=/dev/zero of="$WORK/image.d1" bs=8k count=1 conv=notrunc status=none
 check "an overwritten label is named" eval 'refuses "none of the 1" data/mirror "$WORK/image.d1" && said "label has been overwritten"'
-check "a sector of the first mirror is bad" lab disk-bad "$first" $((place + 2051))
+inject_now "a sector of the first mirror is bad" lab disk-bad "$first" $((place + 2051))
 check "the other mirror supplies it" copies data/mirror
 check "without that mirror the rest is copied" eval '! rescue data/mirror $DISK/$first && said "the 8 sectors from sector 2048 on" &&
 	cmp -n 1M "$OUT" "$WORK/mirror" && cmp -i 1028k "$OUT" "$WORK/mirror"'

@@ -50,11 +50,11 @@ struct copy {
 
 /* ---- reading ---- */
 
-/* V98: a plex has no data where its record lists the sectors as lost. */
-static bool mirrors_read(struct copy *copy, const struct column *column, struct sector_range range,
-			 uint8_t *out)
+/* Tries the first count mirrors. V98: a plex has no data in the sectors that it lists as lost. */
+static bool mirrors_read(struct copy *copy, const struct column *column, size_t count,
+			 struct sector_range range, uint8_t *out)
 {
-	for (size_t i = 0; i < column->mirrors.count; i++) {
+	for (size_t i = 0; i < MIN(count, column->mirrors.count); i++) {
 		const Vx__Plex *plex = column->mirrors.plex[i];
 		struct sector_ranges lost;
 
@@ -107,14 +107,14 @@ static void pass_apply(const struct copy *copy, const Vx__Vol *part, struct sect
 static void column_read(struct copy *copy, const struct column *column, struct sector_range range,
 			uint64_t offset, uint8_t *out)
 {
-	const bool is_read = mirrors_read(copy, column, range, out);
+	const bool is_read = mirrors_read(copy, column, 1, range, out);
 	const uint64_t step = VX_BLOCK / VX_SECTOR;
 
 	for (uint64_t at = range.first; !is_read && at < range.end; at += step) {
 		const struct sector_range block = { at, MIN(at + step, range.end) };
 		uint8_t *bytes = out + (at - range.first) * VX_SECTOR;
 
-		if (!mirrors_read(copy, column, block, bytes)) {
+		if (!mirrors_read(copy, column, VX_PLEXES_MAX, block, bytes)) {
 			memset(bytes, 0, (block.end - at) * VX_SECTOR);
 			lost_add(copy, offset + at - range.first, block.end - at);
 		}

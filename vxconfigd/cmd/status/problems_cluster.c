@@ -190,7 +190,9 @@ void judge_node(struct judge *judge, const struct json_object *node)
 	if (fact_is(node, "state", "out") && !fact_flag(node, "local") &&
 	    !fact_flag(node, "votes_only")) {
 		problem(judge, WARNING, "node.out", node, "Node %s is not in the cluster.", name);
-		remedy(judge, "On %s: " START_NODE " %s (if you have removed it: vxclustadm reinit)", name, name);
+		remedy(judge,
+		       "On %s: " START_NODE " %s (if you have removed it: vxclustadm reinit)", name,
+		       name);
 	} else if (fact_flag(node, "silent")) {
 		problem(judge, WARNING, "node.silent", node,
 			"A daemon on node %s does not answer, so changes wait.", name);
