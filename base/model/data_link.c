@@ -73,6 +73,13 @@ struct data_link_words data_link_explain(const Vx__DataLink *link)
 		SAY(words.text, "Node %s (%s port %u) cannot encrypt, which this node requires.",
 		    link->node, link->address, link->port);
 		SAY(words.remedy, "Upgrade vxha there, or set data_encryption = off in vxha.conf.");
+	} else if (link->error == -ENOPROTOOPT) {
+		words.cause = "encryption";
+		SAY(words.text, "Node %s (%s port %u) and this node cannot agree on TLS.",
+		    link->node, link->address, link->port);
+		SAY(words.remedy,
+		    "Give both a crypto policy with a common curve, and AES-128-GCM or ChaCha20. "
+		    "Then restart vxha there. The logs of vxiod have GnuTLS's reason.");
 	} else if (link->error == -EMSGSIZE) {
 		words.cause = "mtu";
 		SAY(words.text, "Link %u to node %s (%s port %u) loses large packets.",

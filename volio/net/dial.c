@@ -14,6 +14,9 @@
 
 static void dial_end(struct dial *dial, int error, enum wire_verdict verdict)
 {
+	if (error == -ENOPROTOOPT) {
+		network_log_tls_failure(dial->network, &dial->handshake, dial->terms.address);
+	}
 	if (error != 0) {
 		handshake_cancel(&dial->handshake);
 	}

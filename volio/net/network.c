@@ -6,11 +6,14 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/log.h"
 #include "base/model/peers.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/net/context.h"
+
+#define REFUSAL_LOG_MS 60000
 
 struct network *network_create(const struct network_env *env)
 {
@@ -72,6 +75,25 @@ int network_send_probe(struct handshake *handshake)
 	static const uint8_t zeroes[WIRE_PROBE_BYTES];
 
 	return handshake_send(handshake, zeroes, sizeof(zeroes));
+}
+
+bool network_may_log_refusal(struct network *network)
+{
+	if (network->refusal_logged_ms != 0 &&
+	    clock_ms() - network->refusal_logged_ms < REFUSAL_LOG_MS) {
+		return false;
+	}
+	network->refusal_logged_ms = clock_ms();
+	return true;
+}
+
+void network_log_tls_failure(struct network *network, const struct handshake *handshake,
+			     const char *address)
+{
+	if (handshake->connection.tls != NULL && network_may_log_refusal(network)) {
+		log_warning("the TLS handshake with %s has failed; GnuTLS says: %s", address,
+			    tls_failure(handshake->connection.tls));
+	}
 }
 
 static Vx__DataLinks *links_describe(const struct network *network)

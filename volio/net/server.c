@@ -19,7 +19,6 @@
 #include "volio/net/handshake.h"
 #include "volio/net/session.h"
 
-#define REFUSAL_LOG_MS 60000
 #define DRAIN_CHECK_MS 250
 
 enum client_state { CLIENT_GREETED, CLIENT_WAITING, CLIENT_SERVED, CLIENT_CUT };
@@ -246,9 +245,7 @@ static void channel_cut(struct network *network, uint32_t nodeid, uint64_t chann
 
 static void server_log_refusal(struct network *network, const char *address, const char *why)
 {
-	if (network->refusal_logged_ms == 0 ||
-	    clock_ms() - network->refusal_logged_ms >= REFUSAL_LOG_MS) {
-		network->refusal_logged_ms = clock_ms();
+	if (network_may_log_refusal(network)) {
 		log_warning("a connection from %s to the data port is closed: %s", address, why);
 	}
 }
@@ -262,6 +259,8 @@ static void client_refuse(struct client *client, int error)
 						       : "it lacks Corosync's key");
 	} else if (error == -EPROTONOSUPPORT) {
 		server_log_refusal(client->network, client->terms.address, "it is not encrypted");
+	} else if (error == -ENOPROTOOPT) {
+		network_log_tls_failure(client->network, &client->handshake, client->terms.address);
 	}
 	client_free(client);
 }

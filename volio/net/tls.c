@@ -9,12 +9,13 @@
 
 #include <gnutls/gnutls.h>
 
-#include "base/log.h"
-
-/* With ECDHE, a key that is stolen later reveals no recorded traffic. */
+/*
+ * These follow the system's default priorities, so its crypto policy chooses the curves. With
+ * ECDHE, a key that is stolen later reveals no recorded traffic. GnuTLS ties a pre-shared key to
+ * SHA-256, which rules AES-256 out. ChaCha20 is for a policy that forbids AES-128.
+ */
 #define PRIORITIES \
-	"NORMAL:-VERS-ALL:+VERS-TLS1.3:-KX-ALL:+ECDHE-PSK:-CIPHER-ALL:+AES-128-GCM:+AES-256-GCM:" \
-	"-GROUP-ALL:+GROUP-X25519:+GROUP-SECP256R1"
+	"-VERS-ALL:+VERS-TLS1.3:-KX-ALL:+ECDHE-PSK:-CIPHER-ALL:+AES-128-GCM:+CHACHA20-POLY1305"
 #define IDENTITY "vxha"
 #define RECORD_ROOM (TLS_RECORD_BYTES + 256) /* with its header and tag, and a key update */
 #define BUFFER_BYTES ((size_t)4 * RECORD_ROOM)
@@ -24,6 +25,7 @@ struct tls {
 	gnutls_psk_client_credentials_t client;
 	gnutls_psk_server_credentials_t server;
 	struct wire_key key;
+	int failure; /* GnuTLS's reason why the handshake cannot succeed, or 0 */
 	size_t input_begin, input_end, output_end;
 	uint8_t input[BUFFER_BYTES], output[BUFFER_BYTES];
 };
@@ -137,12 +139,11 @@ struct tls *tls_create(bool is_server, const struct wire_key *key)
 	if (gnutls_init(&tls->session, role | GNUTLS_NONBLOCK | GNUTLS_NO_TICKETS) != 0) {
 		tls->session = NULL;
 	}
-	if (tls->session == NULL ||
-	    gnutls_priority_set_direct(tls->session, PRIORITIES, NULL) != 0 ||
-	    (is_server ? server_set_key(tls) : client_set_key(tls)) != 0) {
+	if (tls->session == NULL || (is_server ? server_set_key(tls) : client_set_key(tls)) != 0) {
 		tls_free(tls);
 		return NULL;
 	}
+	tls->failure = gnutls_set_default_priority_append(tls->session, PRIORITIES, NULL, 0);
 	gnutls_handshake_set_timeout(tls->session, 0); /* handshake.c has the time limit. */
 	gnutls_transport_set_ptr(tls->session, tls);
 	gnutls_transport_set_pull_function(tls->session, tls_pull);
@@ -177,18 +178,30 @@ static bool tls_goes_on(struct tls *tls, ssize_t result)
 
 int tls_handshake(struct tls *tls)
 {
+	/* The record of a fatal alert. gnutls_alert_send() crashes in a session without priorities. */
+	static const uint8_t alert[] = {
+		21, 3, 3, 0, 2, GNUTLS_AL_FATAL, GNUTLS_A_HANDSHAKE_FAILURE
+	};
 	int result = 0;
 
 	do {
-		result = gnutls_handshake(tls->session);
+		result = tls->failure ?: gnutls_handshake(tls->session);
 	} while (tls_goes_on(tls, result));
-	if (result == GNUTLS_E_AGAIN) {
-		return -EAGAIN;
+	if (result == 0 || result == GNUTLS_E_AGAIN) {
+		return result == 0 ? 0 : -EAGAIN;
 	}
-	if (result != 0) {
-		log_debug("the TLS handshake has failed: %s", gnutls_strerror(result));
+	tls->failure = result;
+	/* The server says this of a client whose proof of the key is wrong. */
+	if (result == GNUTLS_E_RECEIVED_ILLEGAL_PARAMETER) {
+		return -EKEYREJECTED;
 	}
-	return result == 0 ? 0 : -EKEYREJECTED;
+	(void)tls_push(tls, alert, sizeof(alert));
+	return -ENOPROTOOPT;
+}
+
+const char *tls_failure(const struct tls *tls)
+{
+	return gnutls_strerror(tls->failure);
 }
 
 ssize_t tls_read(struct tls *tls, void *data, size_t length)

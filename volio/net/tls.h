@@ -27,8 +27,13 @@ void tls_received(struct tls *tls, size_t length);
 struct iovec tls_output(struct tls *tls);
 void tls_sent(struct tls *tls, size_t length);
 
-/* Returns 0 when it is complete, -EAGAIN if it needs input, or -EKEYREJECTED. */
+/*
+ * Returns 0 when it is complete, -EAGAIN if it needs input, -EKEYREJECTED, or -ENOPROTOOPT for any
+ * other reason, such as a crypto policy. The output then tells the other end.
+ */
 int tls_handshake(struct tls *tls);
+/* Returns GnuTLS's words for the failure of the handshake, in static memory. */
+const char *tls_failure(const struct tls *tls);
 /* Returns the bytes that it has decrypted, -EAGAIN if it needs input, or -EBADMSG. */
 ssize_t tls_read(struct tls *tls, void *data, size_t length);
 /* Returns true if the output has room for one more record. */

@@ -2,7 +2,13 @@
 /* TLS between two vxiods (V199), with the real GnuTLS and without a socket. */
 #include <check.h>
 #include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+
+#include <gnutls/gnutls.h>
 
 #include "tests/unit/lib/suite.h"
 #include "volio/net/tls.h"
@@ -21,20 +27,25 @@ static void carry(struct tls *from, struct tls *to)
 	tls_sent(from, output.iov_len);
 }
 
-/* Returns the server's result. */
-static int shake_hands(const struct wire_key *client_key)
+/* Returns the server's result. It takes a third flight if it wants another curve. */
+static int negotiate(void)
 {
 	int result = -EAGAIN;
 
-	client = tls_create(false, client_key);
-	server = tls_create(true, &ours);
-	for (int flight = 0; flight < 2 && result == -EAGAIN; flight++) {
+	for (int flight = 0; flight < 3 && result == -EAGAIN; flight++) {
 		(void)tls_handshake(client);
 		carry(client, server);
 		result = tls_handshake(server);
 		carry(server, client);
 	}
 	return result;
+}
+
+static int shake_hands(const struct wire_key *client_key)
+{
+	client = tls_create(false, client_key);
+	server = tls_create(true, &ours);
+	return negotiate();
 }
 
 static void teardown(void)
@@ -94,5 +105,66 @@ START_TEST(whole_records_fit_as_long_as_there_is_room)
 	while (count-- > 0) {
 		ck_assert_int_eq(tls_read(server, record, sizeof(record)), sizeof(record));
 	}
+}
+END_TEST
+
+/* ---- the system's crypto policy ---- */
+
+#define NO_POLICY "[overrides]\n"
+#define WITHOUT(group) "tls-disabled-group = GROUP-" group "\n"
+#define LARGE_CURVES NO_POLICY WITHOUT("X25519") WITHOUT("SECP256R1") WITHOUT("X448")
+#define WITHOUT_AES_128 NO_POLICY "tls-disabled-cipher = AES-128-GCM\n"
+/* RHEL writes its policies in this form, and builds GnuTLS with that default priority string. */
+#define ALLOW_LIST(curve) \
+	"[global]\noverride-mode = allowlist\n[priorities]\nSYSTEM = NONE\n[overrides]\n" \
+	"default-priority-string = @SYSTEM\nsecure-hash = SHA256\n" \
+	"tls-enabled-mac = AEAD\ntls-enabled-cipher = AES-256-GCM\ntls-enabled-kx = ECDHE-RSA\n" \
+	"secure-sig = RSA-PSS-SHA256\nenabled-version = TLS1.3\nenabled-curve = X25519\n" \
+	"enabled-curve = SECP256R1\nenabled-curve = SECP384R1\ntls-enabled-group = GROUP-" curve "\n"
+
+static const struct {
+	const char *client, *server;
+	const char *failure; /* a part of the reason that one end gives, or NULL */
+} policies[] = {
+	{ LARGE_CURVES, LARGE_CURVES, NULL },
+	{ NO_POLICY, LARGE_CURVES, NULL },
+	{ LARGE_CURVES WITHOUT("SECP384R1"), NO_POLICY, NULL },
+	{ WITHOUT_AES_128, NO_POLICY, NULL },
+	{ ALLOW_LIST("SECP384R1"), ALLOW_LIST("SECP384R1"), NULL },
+	{ ALLOW_LIST("X25519"), ALLOW_LIST("SECP256R1"), "key share" },
+	{ WITHOUT_AES_128, NO_POLICY "tls-disabled-cipher = CHACHA20-POLY1305\n", "cipher suites" },
+	{ NO_POLICY, NO_POLICY "disabled-version = TLS1.3\n", "priorities" },
+};
+
+/* GnuTLS reads the file when it starts, and a session keeps what was allowed at its creation. */
+static struct tls *create_under(const char *policy, bool is_server)
+{
+	const int fd = memfd_create("policy", 0);
+	char path[32];
+
+	ck_assert_int_gt(dprintf(fd, "%s", policy), 0);
+	ck_assert_int_eq(futimens(fd, (struct timespec[]){ { fd, 0 }, { fd, 0 } }), 0);
+	snprintf(path, sizeof(path), "/proc/self/fd/%d", fd);
+	setenv("GNUTLS_SYSTEM_PRIORITY_FILE", path, 1);
+	gnutls_global_deinit();
+	ck_assert_int_eq(gnutls_global_init(), 0);
+	return tls_create(is_server, &ours);
+}
+
+START_LOOP_TEST(the_policy_is_followed_or_named_at_both_ends, 0, VX_COUNT_OF(policies))
+{
+	client = create_under(policies[_i].client, false);
+	(void)tls_handshake(client);
+	server = create_under(policies[_i].server, true);
+
+	const int result = negotiate();
+
+	if (policies[_i].failure == NULL) {
+		ck_assert_msg(result == 0, "%s", tls_failure(server));
+		return;
+	}
+	ck_assert_int_eq(result, -ENOPROTOOPT);
+	ck_assert_msg(strstr(tls_failure(server), policies[_i].failure), "%s", tls_failure(server));
+	ck_assert_int_eq(tls_handshake(client), -ENOPROTOOPT);
 }
 END_TEST
