@@ -109,15 +109,12 @@ int corosync_cmap_read(struct cluster_info *out_info, char *out_reason)
 
 #define KEY_MIN 128 /* Corosync refuses a shorter one. */
 
-size_t corosync_cmap_key(uint8_t out_key[COROSYNC_KEY_MAX])
+size_t corosync_settings_read_key(const struct corosync_settings *settings, uint8_t out_key[COROSYNC_KEY_MAX])
 {
+	const cmap_handle_t handle = settings->handle;
 	size_t length = COROSYNC_KEY_MAX;
-	cmap_handle_t handle;
 	char *path = NULL;
 
-	if (cmap_initialize(&handle) != CS_OK) {
-		return 0;
-	}
 	if (cmap_get_string(handle, "totem.keyfile", &path) == CS_OK ||
 	    cmap_get(handle, "totem.key", out_key, &length, NULL) != CS_OK) {
 		FILE *file = fopen(path ?: PATH_COROSYNC_KEY, "re");
@@ -128,8 +125,21 @@ size_t corosync_cmap_key(uint8_t out_key[COROSYNC_KEY_MAX])
 		}
 	}
 	free(path);
-	cmap_finalize(handle);
 	return length >= KEY_MIN ? length : 0;
+}
+
+size_t corosync_cmap_key(uint8_t out_key[COROSYNC_KEY_MAX])
+{
+	struct corosync_settings settings;
+
+	if (corosync_settings_open(&settings) != 0) {
+		return 0;
+	}
+
+	const size_t length = corosync_settings_read_key(&settings, out_key);
+
+	corosync_settings_close(&settings);
+	return length;
 }
 
 int cluster_name_check(const char *name, char *out_reason)

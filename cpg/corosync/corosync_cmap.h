@@ -50,6 +50,8 @@ int corosync_settings_open(struct corosync_settings *settings);
 void corosync_settings_close(struct corosync_settings *settings);
 /* Returns 0, or -VX_E_AGAIN and changes nothing. */
 int corosync_settings_read(struct corosync_settings *settings);
+/* Does what corosync_cmap_key() does, through this connection. */
+size_t corosync_settings_read_key(const struct corosync_settings *settings, uint8_t out_key[COROSYNC_KEY_MAX]);
 /* Reads the node's ringX_addr of each link: an address, a host name, or "". Returns 0 or -VX_E_AGAIN. */
 int corosync_settings_read_hosts(const struct corosync_settings *settings, uint32_t nodeid,
 				 char out_host[VX_LINKS_MAX][COROSYNC_HOST_SIZE]);

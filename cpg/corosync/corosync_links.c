@@ -55,6 +55,11 @@ void corosync_reader_destroy(struct corosync_reader *reader)
 	free(reader);
 }
 
+size_t corosync_reader_key(struct corosync_reader *reader, uint8_t out_key[COROSYNC_KEY_MAX])
+{
+	return corosync_settings_read_key(&reader->settings, out_key);
+}
+
 /* ---- addresses ---- */
 
 static void link_set(struct corosync_link *link, const char *address, bool is_connected)

@@ -110,7 +110,7 @@ static void poll_run(struct worker_job *job)
 
 	poll->error = corosync_links_read(poll->reader, &poll->info, &poll->links);
 	poll->key.length = poll->reads_key && !poll->links.reload_has_failed
-				   ? corosync_cmap_key(poll->key.bytes)
+				   ? corosync_reader_key(poll->reader, poll->key.bytes)
 				   : 0;
 }
 

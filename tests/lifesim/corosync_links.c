@@ -67,6 +67,12 @@ size_t corosync_cmap_key(uint8_t out_key[COROSYNC_KEY_MAX])
 	return KEY_BYTES;
 }
 
+size_t corosync_reader_key(struct corosync_reader *reader, uint8_t out_key[COROSYNC_KEY_MAX])
+{
+	(void)reader;
+	return corosync_cmap_key(out_key);
+}
+
 int corosync_reader_create(struct corosync_reader **out_reader)
 {
 	*out_reader = NULL;
