@@ -250,7 +250,7 @@ void takeover_store(struct takeover_group *item)
 
 		snprintf(reason, sizeof(reason),
 			 "not imported: fencing was not enabled in Pacemaker when node %s, the master, joined "
-			 "(pcs property set stonith-enabled=true, then let it join again)",
+			 "(pcs property set stonith-enabled=true, or fencing-enabled if that is set, then let it join again)",
 			 configd->cluster.node);
 		takeover_end(item, -VX_E_NOFENCE, reason);
 		return;

@@ -185,6 +185,7 @@ static const struct {
 
 	/* fencing */
 	{ "'/conf/fencing':'unsafe-none'", "error:fencing.enabled", "unsafe-none" },
+	{ "'/pacemaker/fencing_enabled':false", "error:fencing.enabled", "fencing-enabled" },
 	{ "'" DEVICE "hosts':['a']", "error:fencing.devices", "covers b, c." },
 	{ "'" DEVICE "hosts':[]", "", "The agent of power decides" },
 	{ "'/pacemaker/nodes':[{'id':3,'name':'c.example'}]", "error:fencing.devices",

@@ -73,7 +73,8 @@ void check_fencing_enabled(struct check *check)
 			  "Fencing is disabled in Pacemaker, so no node can join, and the loss of "
 			  "one freezes the volumes.");
 		check_remedy(check, "Run pcs property set stonith-enabled=true, or crm configure "
-				    "property stonith-enabled=true.");
+				    "property stonith-enabled=true. If fencing-enabled is set, "
+				    "set that property instead.");
 	}
 	check_else_ok(check, "fencing.enabled", "Fencing is enabled.");
 }
