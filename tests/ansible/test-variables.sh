@@ -108,6 +108,7 @@ cat >"$WORK/token.yml" <<END
     - include_role: {name: vxha.cluster.corosync, tasks_from: validate, public: true}
     - template: {src: $COLLECTION/roles/corosync/templates/corosync.conf.j2, dest: $WORK/new.conf}
       when: inventory_hostname == "n2"
+    - debug: {msg: "firewall {{ vxha_manage_firewall | bool }}"}
 END
 
 forms_with() {	# forms_with VARIABLES: succeeds if the role would give n2 the file new.conf
@@ -118,6 +119,7 @@ forms_with() {	# forms_with VARIABLES: succeeds if the role would give n2 the fi
 
 check "a new cluster is formed without the variable" forms_with ''
 check "... and has Corosync's default" not grep token "$WORK/new.conf"
+check "... and its ports are opened, although it has one link" grep 'firewall True' "$WORK/said"
 sed 's/^\tcrypto_hash.*/&\n\ttoken: 10000/' "$WORK/new.conf" >"$WORK/n1.conf"
 check "a node is installed again in a cluster that release 0.5.0 has formed" forms_with ''
 check "... and gets the same file, with the token of 10 s" cmp "$WORK/n1.conf" "$WORK/new.conf"

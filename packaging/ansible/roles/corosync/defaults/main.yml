@@ -8,4 +8,4 @@ vxha_node_address: "{{ inventory_hostname }}"
 # Its address on a second link, which the data of local disks prefer. Set it for all nodes or for none.
 vxha_node_data_address: ""
 # Whether the role opens the ports of the cluster in a running firewalld.
-vxha_manage_firewall: "{{ vxha_node_data_address != '' }}"
+vxha_manage_firewall: true

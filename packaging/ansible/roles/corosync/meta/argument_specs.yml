@@ -20,6 +20,6 @@ argument_specs:
         description: The node's address on link 1, which the data of local disks prefer.
         type: str
       vxha_manage_firewall:
-        description: Whether the role opens the ports of the cluster in a running firewalld. It does if there is a link 1.
+        description: Whether the role opens the ports of the cluster in a running firewalld. It does by default.
         type: bool
   validate: *main
