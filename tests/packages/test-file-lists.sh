@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Each Debian package and each RPM has exactly the files, modes and links that its make target installs.
+# The RPM also keeps the flags of the distribution, owns its directories, and names the least version of each library.
 # test: tier=ci lab=none seconds=76 cpu=25
 #
 # make deb and make rpm run in a copy of the tree. They pack copies of the programs in build/, and compile nothing.
@@ -30,14 +31,16 @@ copy_tree() {
 	done
 	cat >"$tree/GNUmakefile" <<-END
 		.PHONY: forward \$(MAKECMDGOALS)
-		forward: ; @\$(MAKE) -f Makefile $options \$(MAKECMDGOALS)
+		forward: ; @echo "\$(MAKECMDGOALS): \$\$CC \$\$CFLAGS" >>$work/goals; \$(MAKE) -f Makefile $options \$(MAKECMDGOALS)
 		\$(MAKECMDGOALS): forward ; @:
 	END
 }
 
 # Compressing the packages and splitting off their debug information would only take time.
+# As on RHEL 9, only those sections of the spec get the compiler and its flags that call %set_build_flags.
 make_packages() {
-	printf '%s\n' '%_binary_payload w0.ufdio' '%_source_payload w0.ufdio' '%debug_package %{nil}' >"$work/.rpmmacros"
+	printf '%s\n' '%_binary_payload w0.ufdio' '%_source_payload w0.ufdio' '%debug_package %{nil}' \
+		'%set_build_flags export CC=gcc CFLAGS=-fstack-protector-strong' >"$work/.rpmmacros"
 	HOME=$work DEB_BUILD_OPTIONS=nostrip DPKG_DEB_COMPRESSOR_TYPE=none make -C "$tree" "$1"
 }
 
@@ -80,6 +83,26 @@ check_format() {
 		diff <(find "$work/make/vxha/etc" -type f -printf '/etc/%P\n' | sort) <(sort "$work/$format.conffiles")
 }
 
+# With another compiler the Makefile would make the programs anew.
+rpm_keeps_flags() {
+	sed -n '/^rpm:/,$p' "$work/goals" | sed 1d | tee "$work/rpm.goals"
+	grep -q '^install:' "$work/rpm.goals" && ! grep -v ': gcc -fstack-protector-strong$' "$work/rpm.goals"
+}
+
+rpms_own_directories() {
+	{
+		find "$work"/rpm/*/ -mindepth 1 -type d -printf '/%P\n' | grep -E 'vx|VRTS'
+		awk '$1 == "d" { print $2 }' packaging/tmpfiles.conf
+	} | { ! grep -vxFf <(rpm -qpl "$tree"/build/rpm/*.{noarch,"$(uname -m)"}.rpm); }
+}
+
+rpm_names_versions() {
+	local libraries
+
+	libraries=$(rpm -qp --requires "$tree"/build/rpm/*.src.rpm | sed -n 's/^pkgconfig(\(.*\))/\1/p')
+	[ -n "$libraries" ] && ! grep -v ' >= ' <<<"$libraries" && pkg-config --print-errors --exists "$libraries"
+}
+
 check "the tree and its compiled programs are copied" copy_tree || exit 1
 check "this test knows every install target" \
 	diff <(printf '%s\n' "${TARGETS[@]}" | sort) <(sed -n 's/^\(install[a-z-]*\):.*/\1/p' Makefile packaging/*.mk | sort -u) || status=1
@@ -88,4 +111,7 @@ for package in "${!TARGETS[@]}"; do
 done
 check_format deb || status=1
 check_format rpm || status=1
+check "rpm: each run of make has the compiler and the flags of the distribution" rpm_keeps_flags || status=1
+check "rpm: the packages own the directories of vxha" rpms_own_directories || status=1
+check "rpm: each library has a least version, which this machine has" rpm_names_versions || status=1
 exit $status
