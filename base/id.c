@@ -2,6 +2,7 @@
 /* Ids. */
 #include "base/id.h"
 
+#include <endian.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
@@ -39,7 +40,7 @@ uint64_t id_number(const uint8_t id[ID_BYTES])
 	uint64_t number;
 
 	memcpy(&number, id + ID_BYTES - sizeof(number), sizeof(number)); /* with what is random */
-	return number | 1;
+	return le64toh(number) | 1;
 }
 
 /* The first bytes of the boot's id, which is hexadecimal text. */

@@ -73,7 +73,8 @@ static bool record_decode(const uint8_t *block, const char *diskid, const char *
 	uint64_t phase = cursor_get(&cursor, 4);
 
 	/* A phase of a later release must not look like a free disk. */
-	out->phase = phase == LEASE_BID || phase == LEASE_RELEASED ? phase : LEASE_KEPT;
+	out->phase = phase == LEASE_BID || phase == LEASE_RELEASED ? (enum lease_phase)phase
+								   : LEASE_KEPT;
 	out->home = cursor_get(&cursor, 4) % LEASE_BLOCKS;
 	cursor_get_text(&cursor, host, sizeof(host));
 	if (cursor.bad) {

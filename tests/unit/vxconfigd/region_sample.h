@@ -188,7 +188,7 @@ static inline Vx__Change *region_change(uint64_t number, size_t length)
 	vx__outcome__init(change->outcome);
 	change->outcome->txid.len = 16;
 	change->outcome->txid.data = record_alloc(1, 16);
-	memcpy(change->outcome->txid.data, &number, sizeof(number));
+	memcpy(change->outcome->txid.data, &(uint64_t){ htole64(number) }, sizeof(number));
 	change->outcome->committed = true;
 	/* The first one only makes it long, the second one replaces it. */
 	change->delta->put = record_alloc(2, sizeof(Vx__Record *));

@@ -141,7 +141,7 @@ static const struct {
 
 static void put_signature(int index)
 {
-	uint32_t md_size_kib = (DISK_BYTES - 65536) / 1024;
+	uint32_t md_size_kib = htole32((DISK_BYTES - 65536) / 1024);
 
 	put("c1", signatures[index].offset, signatures[index].magic,
 	    strlen(signatures[index].magic));
