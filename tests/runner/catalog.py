@@ -22,11 +22,11 @@ BUILDS = {
 }
 
 HEAD_FORM = ("# test: tier=check|ci lab=none|own|shared|story|alone seconds=N [cpu=N] [parts=N] [needs=BUILD[,BUILD]]"
-             " [priority=idle] [rotate=yes|no]")
+             " [priority=idle] [rotate=yes|no|part]")
 BUILD = f"(?:{'|'.join(map(re.escape, BUILDS))})"
 HEAD = re.compile(r"^# test: tier=(check|ci) lab=(none|own|shared|story|alone) seconds=([1-9]\d*)"
                   r"(?: cpu=(\d+))?(?: parts=([1-9]\d*))?"
-                  rf"(?: needs=({BUILD}(?:,{BUILD})*))?( priority=idle)?(?: rotate=(yes|no))?$", re.MULTILINE)
+                  rf"(?: needs=({BUILD}(?:,{BUILD})*))?( priority=idle)?(?: rotate=(yes|no|part))?$", re.MULTILINE)
 DEFAULT_LOAD = 0.4  # A test without cpu= is taken to use this share of one CPU.
 
 
@@ -50,7 +50,13 @@ class Test:
     repetition: int = 0
     states_cpu: bool = False  # The load comes from the head line, and is not the default.
     rotates: bool = False  # With a budget, it takes turns with other tests.
+    rotates_alone: bool = False  # It is a part that has turns of its own.
     reason: str = None  # Why it is this test's turn.
+
+    @property
+    def turn_name(self):
+        """The tests with the same one have their turn together."""
+        return f"{self.script} {self.variables['PART']}" if self.rotates_alone else str(self.script)
 
 
 def unit_test(path, suffix):
@@ -72,10 +78,10 @@ def read_tests(path, arguments=()):
     if arguments or not LONG:
         return [test]
     test.script = path
-    test.rotates = rotate == "yes" if rotate else tier == "ci"
+    test.rotates = rotate != "no" if rotate else tier == "ci"
     if not parts:
         return [test]
-    return [replace(test, name=f"{name}-part{part}", variables={"PART": str(part), "PARTS": parts})
+    return [replace(test, name=f"{name}-part{part}", variables={"PART": str(part), "PARTS": parts}, rotates_alone=rotate == "part")
             for part in range(1, int(parts) + 1)]
 
 

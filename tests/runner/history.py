@@ -39,7 +39,7 @@ def record(tests, verdicts):
     parts = {}
     for test in tests:
         if test.script:
-            parts.setdefault(str(test.script), []).append(verdicts.get(test.name))
+            parts.setdefault(test.turn_name, []).append(verdicts.get(test.name))
     ended = {script: Turn(time.time(), False in results) for script, results in parts.items()
              if False in results or None not in results}
     if not ended:

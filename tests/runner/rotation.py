@@ -21,13 +21,27 @@ def stated_costs(tests):
     costs = {}
     for test in tests:
         if test.script and test.rotates:
-            costs[str(test.script)] = costs.get(str(test.script), 0) + round(test.load * test.seconds)
+            costs[test.turn_name] = costs.get(test.turn_name, 0) + round(test.load * test.seconds)
     return costs
 
 
 def latest_rolling_upgrade(scripts):
     upgrades = [script for script in scripts if ROLLING_UPGRADE in script]
     return sorted(upgrades, key=lambda script: [int(part) for part in script.split(ROLLING_UPGRADE)[1].split(".")[:3]])[-1:]
+
+
+def oldest_first(names, turns, changes):
+    day = int(changes.head_time // 86400)
+    return sorted(names, key=lambda name: (turns.get(name, Turn()).time, hashlib.sha256(f"{name} {day}".encode()).digest()))
+
+
+def later_parts(tests, turns, changes):
+    """Of the parts that have turns of their own, a run takes those that failed, or else the one that has waited longest."""
+    later = set()
+    for script in {test.script for test in tests if test.rotates_alone}:
+        parts = oldest_first([test.turn_name for test in tests if test.script == script], turns, changes)
+        later |= set(parts) - set([part for part in parts if turns.get(part, Turn()).has_failed] or parts[:1])
+    return later
 
 
 def draw(costs, cited, budget, turns, changes):
@@ -43,11 +57,10 @@ def draw(costs, cited, budget, turns, changes):
                 chosen[script] = reason
                 seconds, left = seconds - costs[script], left - costs[script]
 
-    day = int(changes.head_time // 86400)
-    by_age = sorted(costs, key=lambda script: (turn(script).time, hashlib.sha256(f"{script} {day}".encode()).digest()))
+    by_age = oldest_first(costs, turns, changes)
     untried = [script for script in by_age if turn(script).time < changes.head_time]
     chosen = {script: "it failed last time" for script in costs if turn(script).has_failed}
-    chosen |= {script: "it has changed" for script in costs if script in changes.files}
+    chosen |= {script: "it has changed" for script in costs if script.split()[0] in changes.files}
     left = budget - sum(costs[script] for script in chosen)
     if any(name.startswith(COMPATIBILITY) for name in changes.files):
         take([script for script in latest_rolling_upgrade(costs) if script in untried], "a format has changed", left)
@@ -58,12 +71,15 @@ def draw(costs, cited, budget, turns, changes):
 
 def choose(tests, budget, turns, changes):
     costs = stated_costs(tests)
-    cited = {str(test.script): set(RULE.findall(test.script.read_text())) for test in tests if str(test.script) in costs}
-    reasons = draw(costs, cited, budget, turns, changes)
+    later = later_parts(tests, turns, changes)
+    cited = {test.turn_name: set(RULE.findall(test.script.read_text())) for test in tests if test.turn_name in costs}
+    reasons = draw({name: cost for name, cost in costs.items() if name not in later}, cited, budget, turns, changes)
     choice = Choice([], [])
     for test in tests:
-        if str(test.script) not in costs or str(test.script) in reasons:
-            choice.tests.append(replace(test, reason=reasons.get(str(test.script))))
+        if test.turn_name not in costs or test.turn_name in reasons:
+            choice.tests.append(replace(test, reason=reasons.get(test.turn_name)))
+        elif test.rotates_alone:
+            choice.left_out.append(test.name)
         elif test.script.stem not in choice.left_out:
             choice.left_out.append(test.script.stem)
             if test.tier == "check":

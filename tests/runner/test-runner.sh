@@ -135,5 +135,15 @@ check "... but not for a comment" not grep '^test-a .*it has changed' output
 check "a test that cites a changed rule comes early" grep '^test-d .*its rule has changed' output
 check "a budget needs LONG=1" output_has '^2: .*needs LONG=1' eval 'LONG= run --budget 5 tests/some'
 
+rm tests/some/*
+# shellcheck disable=SC2016 # the small test expands these
+add_test systems ci 'echo $PART >>ran; [ ! -e "broken-$PART" ] && echo "ok - it"' 'cpu=10 parts=3 rotate=part'
+check_is "with rotate=part a run takes one part, also of a changed script" '1,2,3,' \
+	"$(for _ in 1 2 3; do ran 99; done | sort | tr '\n' ,)"
+check "... and names the others" grep -Pzq 'beyond this run.s budget.*\n.*test-systems-part.*test-systems-part' output
+touch broken-2
+check_is "without a budget all parts run" '1: 2 passed, 1 failed, 0 skipped' "$(run tests/some)"
+check_is "... and the one that failed has the next turns" '2 2' "$(ran 99) $(ran 99)"
+
 add_test headless nosuch true
 check "a test without a valid head line stops the run" output_has '^2: # test: tier=' run tests/some
