@@ -11,11 +11,13 @@
 
 /*
  * These follow the system's default priorities, so its crypto policy chooses the curves. With
- * ECDHE, a key that is stolen later reveals no recorded traffic. GnuTLS ties a pre-shared key to
- * SHA-256, which rules AES-256 out. ChaCha20 is for a policy that forbids AES-128.
+ * ECDHE, a key that is stolen later reveals no recorded traffic. The finite fields would be too
+ * slow for the main thread. GnuTLS ties a pre-shared key to SHA-256, which rules AES-256 out.
+ * ChaCha20 is for a policy that forbids AES-128.
  */
 #define PRIORITIES \
-	"-VERS-ALL:+VERS-TLS1.3:-KX-ALL:+ECDHE-PSK:-CIPHER-ALL:+AES-128-GCM:+CHACHA20-POLY1305"
+	"-VERS-ALL:+VERS-TLS1.3:-KX-ALL:+ECDHE-PSK:-GROUP-DH-ALL:" \
+	"-CIPHER-ALL:+AES-128-GCM:+CHACHA20-POLY1305"
 #define IDENTITY "vxha"
 #define RECORD_ROOM (TLS_RECORD_BYTES + 256) /* with its header and tag, and a key update */
 #define BUFFER_BYTES ((size_t)4 * RECORD_ROOM)

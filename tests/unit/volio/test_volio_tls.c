@@ -131,6 +131,7 @@ static const struct {
 	{ LARGE_CURVES WITHOUT("SECP384R1"), NO_POLICY, NULL },
 	{ WITHOUT_AES_128, NO_POLICY, NULL },
 	{ ALLOW_LIST("SECP384R1"), ALLOW_LIST("SECP384R1"), NULL },
+	{ LARGE_CURVES, NO_POLICY WITHOUT("SECP384R1") WITHOUT("SECP521R1"), "key share" },
 	{ ALLOW_LIST("X25519"), ALLOW_LIST("SECP256R1"), "key share" },
 	{ WITHOUT_AES_128, NO_POLICY "tls-disabled-cipher = CHACHA20-POLY1305\n", "cipher suites" },
 	{ NO_POLICY, NO_POLICY "disabled-version = TLS1.3\n", "priorities" },
