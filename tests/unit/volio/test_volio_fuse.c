@@ -3,6 +3,7 @@
 #include <check.h>
 #include <fcntl.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "tests/sim/chance.h"
 #include "tests/unit/lib/suite.h"
@@ -79,6 +80,19 @@ START_TEST(others_are_not)
 {
 	ask_write(O_RDWR | O_DIRECT);
 	expect_writes(false);
+}
+END_TEST
+
+/* tests/portability runs this with pages of 64 KiB too. */
+START_TEST(the_pages_of_a_request_fill_one_buffer)
+{
+	const struct fuse_init_in args = { .major = FUSE_KERNEL_VERSION };
+	struct fuse_in_header in = { .opcode = FUSE_INIT, .len = sizeof(in) + 16 };
+
+	memcpy(slot.head, &in, sizeof(in));
+	memcpy(slot.head + sizeof(in), &args, 16);
+	fuse_dispatch(&slot, &in);
+	ck_assert_int_eq(slot.reply.init.max_pages * sysconf(_SC_PAGESIZE), VX_IO_BYTES);
 }
 END_TEST
 

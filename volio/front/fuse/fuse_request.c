@@ -48,7 +48,7 @@ static void fuse_init(struct fuse_slot *slot, const struct fuse_in_header *in)
 	out->max_background = FUSE_SLOTS;
 	out->congestion_threshold = FUSE_SLOTS;
 	out->max_write = VX_IO_BYTES;
-	out->max_pages = VX_IO_BYTES / 4096;
+	out->max_pages = (uint16_t)(VX_IO_BYTES / sysconf(_SC_PAGESIZE));
 	out->time_gran = 1;
 	fuse_reply(slot, args.major == FUSE_KERNEL_VERSION ? 0 : -EPROTO, out, sizeof(*out));
 }
