@@ -162,8 +162,9 @@ static void describe_file(int fd, const struct statx *status, char *text)
 	if (length > 0) {
 		snprintf(text, TEXT_SIZE, WWID_SCHEME "%.*s", (int)length, value);
 	} else if ((status->stx_mask & STATX_BTIME) != 0) {
-		snprintf(text, TEXT_SIZE, "file:%llu@%lld.%09u", (unsigned long long)status->stx_ino,
-			 (long long)status->stx_btime.tv_sec, status->stx_btime.tv_nsec);
+		snprintf(text, TEXT_SIZE, "file:%llu@%lld.%09u",
+			 (unsigned long long)status->stx_ino, (long long)status->stx_btime.tv_sec,
+			 status->stx_btime.tv_nsec);
 	} else {
 		snprintf(text, TEXT_SIZE, "file:%llu", (unsigned long long)status->stx_ino);
 	}

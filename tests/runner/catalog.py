@@ -81,7 +81,8 @@ def read_tests(path, arguments=()):
     test.rotates = rotate != "no" if rotate else tier == "ci"
     if not parts:
         return [test]
-    return [replace(test, name=f"{name}-part{part}", variables={"PART": str(part), "PARTS": parts}, rotates_alone=rotate == "part")
+    return [replace(test, name=f"{name}-part{part}", variables={"PART": str(part), "PARTS": parts},
+                    rotates_alone=rotate == "part")
             for part in range(1, int(parts) + 1)]
 
 

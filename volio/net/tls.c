@@ -180,7 +180,7 @@ static bool tls_goes_on(struct tls *tls, ssize_t result)
 
 int tls_handshake(struct tls *tls)
 {
-	/* The record of a fatal alert. gnutls_alert_send() crashes in a session without priorities. */
+	/* An alert record. gnutls_alert_send() crashes in a session without priorities. */
 	static const uint8_t alert[] = {
 		21, 3, 3, 0, 2, GNUTLS_AL_FATAL, GNUTLS_A_HANDSHAKE_FAILURE
 	};

@@ -120,7 +120,8 @@ END_TEST
 	"default-priority-string = @SYSTEM\nsecure-hash = SHA256\n" \
 	"tls-enabled-mac = AEAD\ntls-enabled-cipher = AES-256-GCM\ntls-enabled-kx = ECDHE-RSA\n" \
 	"secure-sig = RSA-PSS-SHA256\nenabled-version = TLS1.3\nenabled-curve = X25519\n" \
-	"enabled-curve = SECP256R1\nenabled-curve = SECP384R1\ntls-enabled-group = GROUP-" curve "\n"
+	"enabled-curve = SECP256R1\nenabled-curve = SECP384R1\ntls-enabled-group = GROUP-" curve \
+	"\n"
 
 static const struct {
 	const char *client, *server;
