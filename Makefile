@@ -5,6 +5,7 @@
 #   V=1                    show the commands
 #   WERROR=1               treat warnings as errors
 #   CC=clang               use another compiler
+#   BUILD_DIR=build/other  compile the programs there, to keep the objects of another compiler apart
 #   SAN=address,undefined  build with sanitizers, in build-san/
 #   FAULTS=1               build daemons that a test can stop at fault points, in build-faults/
 #   PROTOCOL_MAX=27        build programs that stop at an older cluster protocol, in build-p27/
@@ -18,7 +19,7 @@
 #   packaging/cockpit.mk   install-cockpit uninstall-cockpit
 #   packaging/ansible.mk   install-ansible uninstall-ansible
 #   packaging/packages.mk  deb rpm dist check-packages
-#   tests/tests.mk         demo check check-{unit,lint,rooms,lab,data,crash,faults,ansible} bench bench-{san,control,growth,nodes} stage released
+#   tests/tests.mk         demo check check-{unit,lint,rooms,syntax,lab,data,crash,faults,ansible,portability} bench bench-{san,control,growth,nodes} stage released
 #   tests/simulators.mk    sim datasim lifesim check-{sim,sim-exhaustive,datasim,lifesim,mutants,mutants-short}
 #   tests/vm/vm.mk         check-vm bench-vm bench-peers bench-drbd
 
@@ -27,14 +28,16 @@ MAKEFLAGS += --no-builtin-rules
 PREFIX ?= /usr
 DESTDIR ?=
 CC ?= gcc
+PROTOC_C ?= protoc-c
 SAN ?=
 WERROR ?=
 FAULTS ?=
 PROTOCOL_MAX ?=
 # FAULTS and PROTOCOL_MAX make variants. A variant compiles only the files that depend on its macro, and takes the other
 # objects from the plain build. So no header of the product may use VX_PROTOCOL_MAX.
-PLAIN := build$(if $(SAN),-san)
-B := build$(if $(PROTOCOL_MAX),-p$(PROTOCOL_MAX))$(if $(SAN),-san)$(if $(FAULTS),-faults)
+BUILD_DIR := build
+PLAIN := $(BUILD_DIR)$(if $(SAN),-san)
+B := $(BUILD_DIR)$(if $(PROTOCOL_MAX),-p$(PROTOCOL_MAX))$(if $(SAN),-san)$(if $(FAULTS),-faults)
 VARIANT_FLAGS := $(if $(FAULTS),-DVX_FAULTS) $(if $(PROTOCOL_MAX),-DVX_PROTOCOL_MAX=$(PROTOCOL_MAX))
 
 PKGS := libqb libcpg libquorum libcmap libcfg libcorosync_common liburing libprotobuf-c json-c libsystemd blkid libxml-2.0 pacemaker-fencing pacemaker glib-2.0 \
@@ -122,7 +125,7 @@ $(call obj,$(shell grep -rl --include='*.c' VXHA_VERSION agent base cpg packagin
 
 $(PB): base/vxha.proto $(PLAIN)/schema/compiler
 	$(call say,PROTO,$<)
-	$(Q)mkdir -p $(@D) && protoc-c --c_out=$(@D) -Ibase $<
+	$(Q)mkdir -p $(@D) && $(PROTOC_C) --c_out=$(@D) -Ibase $<
 
 $(PLAIN)/schema/vxha.pb-c.o: $(PB)
 	$(call say,CC,$<)

@@ -3,7 +3,7 @@
 # The tests, the demo and the benchmarks; see tests/README.md.
 
 .PHONY: demo soak fuzz check check-ansible check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control bench-growth bench-nodes \
-	stage lab-ready released unit-programs test-programs tidy-flags
+	check-portability check-syntax stage lab-ready released unit-programs test-programs tidy-flags
 
 ifneq ($(SAN),)
 export LAB_BUILD ?= $(B)
@@ -101,6 +101,9 @@ $(B)/rooms/%.linked: $$(call room_objects,$$*) $(ROOMS:%=$(B)/rooms/%.a) tests/l
 	$(call say,LD,$*/)$(CC) $(LDFLAGS) -Wl,-S,--defsym=main=0,--allow-multiple-definition -o $@ $(filter %.o,$^) \
 		$(patsubst %,$(B)/rooms/%.a,$(shell tests/lint/arrows --below $*)) $(PKG_LIBS) $(SNMP_LIBS) -ldl
 
+check-syntax: $(PB) ## compile the sources of the product without making objects
+	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) -fsyntax-only $(shell find agent base cpg packaging volio vxconfigd -name '*.c')
+
 check-lab: build stage ## run the tests that need a cluster; LONG=1 for all of them
 	$(Q)tests/run tests/cluster
 
@@ -142,6 +145,9 @@ check-ansible: ## run the playbooks of the Ansible collection against two nodes
 	+$(Q)$(again) lab-ready TEST_PACKAGES='ansible-core xfsprogs'
 	$(Q)tests/ansible/playbooks
 	$(Q)tests/ansible/local-disks
+
+check-portability: lab-ready ## build for RHEL, new compilers and other processors; SYSTEMS='el9 s390x' selects some
+	$(Q)LONG=1 tests/run $(or $(SYSTEMS:%='tests/portability/test-systems.sh %'),tests/portability)
 
 # ---- benchmarks ----
 
