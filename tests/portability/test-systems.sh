@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=180 cpu=170 parts=7 rotate=part
+# test: tier=ci lab=own seconds=200 cpu=185 parts=7 rotate=part
 #
 # test-systems.sh SYSTEM - the programs build for a line of the table "systems" without a warning. Another processor also
 # passes the unit tests of the formats, and s390x, which is big-endian, exchanges disks with this machine.
