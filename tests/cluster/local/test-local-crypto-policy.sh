@@ -29,6 +29,8 @@ check "the log has the reason" says a 'cat /var/log/vxha/vxiod.log' 'GnuTLS says
 check "... and does not blame the key" not says a 'cat /var/log/vxha/vxiod.log' "Corosync's key"
 # Remedy: data_link_explain: Give both a crypto policy
 check "b gets a's policy" forbid b X25519 X448 SECP256R1
-inject "... and restarts" eval 'lab crash b && lab boot b'
+inject "... and goes into standby" on a crm_standby --node b --update on
+wait_for 90 "... which ends its vxiod" not on b pgrep -x vxiod
+check "it comes back" on a crm_standby --node b --delete
 wait_for 120 "a group is made on the link" on b vxdg -s -o fss init "$GROUP" a1=a_a1
 check "... which is encrypted" says b 'vxdctl check' '^ok +hosts.connect .*with TLS'

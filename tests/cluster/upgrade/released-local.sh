@@ -61,7 +61,7 @@ withdrawal_holds() {	# withdrawal_holds NODE: it runs the new program, and the m
 	wait_for 20 "a command on $1 waits for it" grep -q 'waits for vxconfigd of node' "$WORK/said"
 	inject_now "... and is interrupted" lab kill "$1" vxassist INT
 	wait "$utility" || true
-	txid=$(grep -oE '[0-9a-f]{32}' "$WORK/said")
+	txid=$(grep -oE '[0-9a-f]{32}' "$WORK/said" | sed -n 1p)
 	check "the master goes on" lab cont "$master" vxconfigd
 	wait_for 30 "the request is aborted" output_has '^aborted$' on "$1" vxdctl outcome "$txid"
 	check "... and its volume is not there" vol_missing "$1" withdrawn
