@@ -15,6 +15,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=tests/packages/checks.sh
 . tests/packages/checks.sh
+# shellcheck source=tests/ublk/initramfs.sh
+. tests/ublk/initramfs.sh
 PATH=$PATH:/usr/sbin:/sbin
 
 script=guest.sh more_programs=()
@@ -30,30 +32,15 @@ root=$work/root guest=''
 trap '[ -z "$guest" ] || kill "$guest"; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM HUP
 
-copy_programs() {
-	cp -t "$root/bin" build/root/usr/sbin/vx{iod,configd,clustadm,disk,dg,assist,vol,print,task} build/tests/stamp{,_check} \
-		/bin/{bash,busybox,cmp,dd} /sbin/{modprobe,blkdiscard} "${more_programs[@]}"
-	ldd "$root"/bin/* | awk '/^\t/ && $(NF - 1) ~ /^\// { print $(NF - 1) }' | sort -u | xargs cp -L --parents -t "$root"
-}
-
-copy_modules() (
-	cd "$KERNEL"
-	modprobe -C /dev/null -d "$KERNEL" -S "$(ls lib/modules)" --show-depends -a virtio_pci virtio_scsi sd_mod fuse ublk_drv loop |
-		grep -o 'lib/modules/[^ ]*' | sort -u | xargs cp --parents -t "$root" lib/modules/*/modules.{order,builtin*}
-	# Unpacked modules load faster, and modprobe then needs no library that ldd does not show.
-	find "$root/lib/modules" -name '*.xz' -exec busybox unxz {} +
-	depmod -b "$root" "$(ls lib/modules)"
-)
-
 make_initramfs() {
-	mkdir -p "$root"/{bin,dev,etc/vxha,proc,run,sys,tmp,var/lib,var/log}
-	ln -s bin "$root/sbin"
-	copy_programs
-	copy_modules
+	initramfs_begin "$root" build/root/usr/sbin/vx{iod,configd,clustadm,disk,dg,assist,vol,print,task} build/tests/stamp{,_check} \
+		/bin/{bash,cmp,dd} /sbin/blkdiscard "${more_programs[@]}"
+	initramfs_add_modules "$root" "$KERNEL" virtio_pci virtio_scsi sd_mod fuse ublk_drv loop
+	mkdir -p "$root"/{etc/vxha,var/lib,var/log}
 	cp packaging/vxha.conf "$root/etc/vxha"
 	cp tests/ublk/init tests/packages/checks.sh "$root"
 	cp "tests/ublk/$script" "$root/guest.sh"
-	(cd "$root" && find . | busybox cpio -o -H newc -R 0:0) >"$work/initramfs"
+	initramfs_pack "$root" >"$work/initramfs"
 }
 
 # The first serial port is the kernel's console, and the second carries the results.
