@@ -6,6 +6,7 @@
 #	. "$(dirname "$0")/../../lab/testlib.sh"
 #	. "$TEST_DIR/pagelib.sh"
 #	page_run docs/tasks.md		# types the page
+#	page_run_section docs/moving-in.md 'From LVM'	# types one section, also below the mark "not run below"
 #	page_lint docs/tasks.md		# needs no lab: each code block is either typed or marked
 #
 # A code block is a run of lines that are indented by four spaces. Its lines are:
@@ -36,6 +37,16 @@ page_run() {
 	page_walk "$1" page_type_block page_obey page_type_row
 }
 
+# page_run_section PAGE HEADING [SED-SCRIPT]: the section ends at the next heading. The script may blank some of its lines.
+page_run_section() {
+	local lines
+
+	lines=$(HEADING=$2 awk '/^#+ / { inside = substr($0, length($1) + 2) == ENVIRON["HEADING"] } { print inside ? $0 : "" }' \
+		"$PAGE_TREE/$1" | sed -e "${3:-}")
+	check "$1 has commands under \"$2\"" grep -E "^    ${PAGE_PROMPT#^}" <<<"$lines"
+	page_text=$lines page_run "$1"
+}
+
 page_lint() {
 	local page_faults=0
 
@@ -55,7 +66,11 @@ page_walk() {
 	local page=$1 on_block=$2 on_comment=$3 on_row=$4
 	local line lines block=() number=0 first=0 marked='' fenced=''
 
-	mapfile -t lines <"$(cd "$PAGE_TREE" && realpath "$page")" || exit 1
+	if [ -n "${page_text:-}" ]; then
+		mapfile -t lines <<<"$page_text"
+	else
+		mapfile -t lines <"$(cd "$PAGE_TREE" && realpath "$page")" || exit 1
+	fi
 	for line in "${lines[@]}" ''; do
 		number=$((number + 1))
 		if [[ -n $fenced || $line == '    '* || $line == $'\t'* || $line =~ ^\ *(\`\`\`|~~~) ]]; then
@@ -147,13 +162,17 @@ page_command_agrees() {
 	local node=$1 command=$2 shown=$3 wanted=$4 status=0 output errors text
 
 	output=$(mktemp) errors=$(mktemp)
-	LAB=$LAB timeout "$PAGE_WAIT_S" "$TEST_DIR/lab" run "$node" sh -ec "cd /var/tmp; $command" \
-		</dev/null >"$output" 2>"$errors" || status=$?
+	page_shell "$node" "cd /var/tmp; $command" </dev/null >"$output" 2>"$errors" || status=$?
 	text=$(cat "$output" "$errors")
 	rm "$output" "$errors"
 	printf '%s\n(exit status %s on node %s, expected %s)\n' "$text" "$status" "$node" "$wanted"
 	[ "$status" = "$wanted" ] || return 1
 	[ -z "$shown" ] || page_output_agrees "$shown" "$text"
+}
+
+# page_shell NODE TEXT. A test whose nodes have other names, or are guests, replaces this and PAGE_PROMPT.
+page_shell() {
+	LAB=$LAB timeout "$PAGE_WAIT_S" "$TEST_DIR/lab" run "$1" sh -ec "$2"
 }
 
 # page_output_agrees SHOWN OUTPUT
