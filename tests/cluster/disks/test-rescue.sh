@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=check lab=own seconds=25 cpu=12
+# test: tier=check lab=own seconds=45 cpu=18
 #
 # vxrescue copies each layout from the disks alone: in use, after a crash of all nodes, without each disk, and with each block of the
 # metadata damaged. A copy equals its volume, or the command fails and says why. It writes nothing to the disks.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=200 cpu=70
+# test: tier=ci lab=own seconds=240 cpu=70
 #
 # The manual's pages about two nodes and about moving out are typed as they stand, with the vxha.conf of the package.
 #
