@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* vxrescue in the states that a lab cannot hold still: lost sectors, and new space (D73 to D75). */
+/* vxrescue in states that a lab cannot hold still, such as lost sectors (D73, D74, D75). */
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
