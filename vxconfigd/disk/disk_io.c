@@ -128,7 +128,11 @@ static int io_open_remote(struct disk_io *io, const char *path, enum disk_io_mod
 {
 	io->fd = -1;
 	if (mode == DISK_IO_EXCLUSIVE) {
-		return io_fail(out_reason, -EBUSY, "is exported by another node; type the command there");
+		struct remote_path remote = { .node = "" };
+
+		(void)remote_path_parse(path, &remote);
+		return io_fail(out_reason, -EBUSY, "is exported by node %s, so type the command there and not here",
+			       remote.node);
 	}
 
 	int rc = disk_remote_open(path, io);
