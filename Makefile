@@ -52,7 +52,8 @@ WARN := -Wall -Wextra -Wconversion -Wno-sign-conversion -Wshadow -Wswitch-enum -
 	-Wstrict-prototypes -Wpointer-arith -Wundef -Wformat=2 -Wno-format-nonliteral -Wvla
 # Line numbers are enough for a backtrace, and they compile and link faster. CI uses the same flags, and so the same cache.
 CFLAGS ?= -O2 -g1
-override CFLAGS += -std=gnu11 -D_GNU_SOURCE -fno-strict-aliasing -pthread $(WARN) $(if $(WERROR),-Werror) \
+# gnu2x is C23, by the name that the compilers of RHEL 9 and Debian 12 know too.
+override CFLAGS += -std=gnu2x -D_GNU_SOURCE -fno-strict-aliasing -pthread $(WARN) $(if $(WERROR),-Werror) \
 	$(if $(SAN),-fsanitize=$(SAN) -fno-omit-frame-pointer)
 CPPFLAGS += -I. -isystem $(PLAIN)/schema $(PKG_CFLAGS) -DVXHA_VERSION='"$(VERSION)"'
 LDFLAGS += -pthread $(if $(SAN),-fsanitize=$(SAN))

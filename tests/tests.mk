@@ -87,7 +87,7 @@ check-lint: build ## check formatting, static analysis, includes, cited rules an
 
 # c-check asks for these flags. The compiler, not clang-tidy, gives the warnings.
 tidy-flags: $(PB)
-	@echo '-std=gnu11 -D_GNU_SOURCE -w -I. -isystem $(PLAIN)/schema $(PKG_CFLAGS) -DVXHA_VERSION="$(VERSION)"'
+	@echo '-std=gnu2x -D_GNU_SOURCE -w -I. -isystem $(PLAIN)/schema $(PKG_CFLAGS) -DVXHA_VERSION="$(VERSION)"'
 
 # A room is a directory of tests/lint/arrows.txt. All its objects are linked with the libraries of the rooms that it
 # may use, and with no other, so a call that runs upward is an undefined reference.
