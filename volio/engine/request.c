@@ -66,7 +66,8 @@ void io_count_end(struct io_request *request, int error)
 	struct io_counters *counters = &request->vio->counters;
 	uint64_t us = request->vio->lane->now_us - request->began_us;
 
-	if (request->kind != IO_FLUSH) {
+	/* A transfer serves a request that counts for its own volume, or is a copy like a resync. */
+	if (request->kind != IO_FLUSH && request->transfer == NULL) {
 		io_way_count(request->kind == IO_READ ? &counters->read : &counters->write,
 			     request->length, us);
 	}
