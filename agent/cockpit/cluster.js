@@ -60,7 +60,9 @@ export function nodes(status) {
 		facts.push(badge(`this node: ${cluster.state}`, toneOf(cluster.state)), html("span", "muted", cluster.reason));
 	}
 	if (cluster.frozen) {
-		facts.push(badge(`I/O is frozen${cluster.waits_for ? `: ${cluster.waits_for}` : ""}`, "critical"));
+		const extent = status.volumes.some(volume => volume.goes_on) ? "partly frozen" : "frozen";
+
+		facts.push(badge(`I/O is ${extent}${cluster.waits_for ? `: ${cluster.waits_for}` : ""}`, "critical"));
 	}
 	return [status.nodes.length > 0 && html("ul", "nodes", ...status.nodes.map(nodeTile)),
 		html("div", "facts", ...facts, ...status.daemons.filter(daemon => daemon.state !== "running")

@@ -37,6 +37,7 @@ interface Volume {
 	mirrors: number;
 	mirrors_up_to_date: number;
 	waits_for?: string;
+	goes_on?: boolean;
 	size_bytes: number;
 	comment: string;
 	plexes: Plex[];

@@ -675,13 +675,13 @@ void view_describe(const struct view_core *core, char out[VX_REASON_MAX])
 		return;
 	}
 	if (core->coord != VC_IDLE) {
-		snprintf(out, VX_REASON_MAX, "coordinating: %s", view_coord_name(core->coord));
+		snprintf(out, VX_REASON_MAX, "%s", view_coord_text(core->coord));
 	} else if (core->following && !core->given_up) {
-		snprintf(out, VX_REASON_MAX, "stopped");
+		snprintf(out, VX_REASON_MAX, "another node coordinates the reconfiguration");
 	} else if (core->step != STEP_NONE && !core->stored) {
 		snprintf(out, VX_REASON_MAX, "storing the epoch on the disk of this node");
 	} else if (core->step != STEP_NONE) {
-		snprintf(out, VX_REASON_MAX, "step %s", step_name(core->step));
+		snprintf(out, VX_REASON_MAX, "the members are at the step \"%s\" of the reconfiguration", step_name(core->step));
 	} else {
 		snprintf(out, VX_REASON_MAX, "%s",
 			 core->quorate ? "waiting for a coordinator" : "waiting for quorum");

@@ -6,8 +6,17 @@
 #include "cpg/membership/steps.h"
 #include "cpg/membership/view.h"
 
+/* Each state, with what an administrator reads about it. */
 #define VIEW_COORDS(X) \
-	X(IDLE) X(PRESTOP) X(HELLO) X(SURVEY) X(FENCE) X(RESURVEY) X(CLAIM) X(VERIFY) X(SENT)
+	X(IDLE, "") \
+	X(PRESTOP, "the master finishes the changes that have begun") \
+	X(HELLO, "the cluster waits for all nodes to suspend their I/O") \
+	X(SURVEY, "this node reads the configuration copies") \
+	X(FENCE, "the cluster waits for a lost node to be fenced") \
+	X(RESURVEY, "this node reads the configuration copies again after the fencing") \
+	X(CLAIM, "this node writes to the configuration copies") \
+	X(VERIFY, "this node checks that the other node does not go on alone") \
+	X(SENT, "this node announces the new list of members")
 
 /*
  * What the coordinator does (R5, R9):
@@ -22,7 +31,7 @@
  *   any -> IDLE: membership event, another coordinator followed, abort
  */
 enum view_coord {
-#define VIEW_ENUM(name) VC_##name,
+#define VIEW_ENUM(name, text) VC_##name,
 	VIEW_COORDS(VIEW_ENUM)
 #undef VIEW_ENUM
 		VC_COUNT
@@ -193,7 +202,7 @@ void view_leaver_add(struct view_leaver *list, size_t *count, size_t max,
 const struct view_leaver *view_leaver_find(const struct view_leaver *list, size_t count,
 					   uint32_t nodeid, uint64_t incarnation);
 bool view_outdated(const struct view_core *core, const struct view_member *durable, size_t count);
-const char *view_coord_name(enum view_coord coord);
+const char *view_coord_text(enum view_coord coord);
 /* A view must always hold this; an assert of the whole core after each event. */
 void view_check(const struct view_core *core);
 

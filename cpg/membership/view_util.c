@@ -238,15 +238,15 @@ const char *view_packet_name(enum view_packet_type type)
 	return view_packet_names[type];
 }
 
-static const char *const view_coord_names[] = {
-#define VIEW_NAME(name) [VC_##name] = #name,
-	VIEW_COORDS(VIEW_NAME)
-#undef VIEW_NAME
+static const char *const view_coord_texts[] = {
+#define VIEW_TEXT(name, text) [VC_##name] = text,
+	VIEW_COORDS(VIEW_TEXT)
+#undef VIEW_TEXT
 };
 
-const char *view_coord_name(enum view_coord coord)
+const char *view_coord_text(enum view_coord coord)
 {
-	return view_coord_names[coord];
+	return view_coord_texts[coord];
 }
 
 /* Invariants of one node's core (I10 of the model among them). */

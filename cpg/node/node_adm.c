@@ -97,20 +97,19 @@ static void adm_describe(struct node *node, char out[VX_REASON_MAX])
 {
 	uint32_t unfenced[VX_NODES_MAX], coordinator = view_follows(node->core);
 	size_t count = view_unfenced(node->core, unfenced), length;
-	const char *waits = view_io_runs(node->core) ? ": some volumes go on, and the rest waits for" : ": I/O stands still and waits for";
+	const char *waits = view_io_runs(node->core) ? "some volumes go on, and the rest waits for" : "the cluster waits for";
 	const char *overdue = NULL;
 	bool uncovered = false;
 
 	view_describe(node->core, out);
-	length = strlen(out);
 	if (coordinator != 0) {
-		snprintf(out + length, VX_REASON_MAX - length,
-			 ": node %s coordinates, and says what it waits for", node_name(node, coordinator));
+		snprintf(out, VX_REASON_MAX, "node %s coordinates the reconfiguration, and its status says what it waits for",
+			 node_name(node, coordinator));
 	}
 	for (size_t i = 0; i < count; i++) {
 		const char *name = node_name(node, unfenced[i]);
 
-		length = strlen(out);
+		length = i == 0 ? 0 : strlen(out);
 		snprintf(out + length, VX_REASON_MAX - length, "%s node %s to be fenced", i == 0 ? waits : ", and", name);
 		uncovered |= node_is_uncovered(node, unfenced[i]);
 		overdue = overdue == NULL && node_fencing_is_overdue(node, unfenced[i]) ? name : overdue;

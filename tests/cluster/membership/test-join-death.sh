@@ -64,10 +64,10 @@ dies_while() {
 		on c vxclustd
 		join c
 		join_pid=$!
-		wait_for 20 "the master waits for hello" doing a "coordinating: HELLO"
+		wait_for 20 "the master waits for hello" doing a "the cluster waits for all nodes to suspend their I/O"
 		check "vxconfigd of the master is slow" lab pause a vxconfigd
 		check "vxconfigd of b goes on" lab cont b vxconfigd
-		wait_for 20 "the master is at $what" doing a "coordinating: $what"
+		wait_for 20 "the master is at $what" doing a "this node reads the configuration copies"
 	fi
 	die "the master is at $what"
 	check "vxconfigd of the master goes on" lab cont a vxconfigd

@@ -84,7 +84,7 @@ check "the token becomes long" set_token 30000
 late=$(slave_nodes | head -n 1) master=$(master_node)
 inject "vxclustd of $late holds up the next reconfiguration for a moment" lab pause "$late" vxclustd
 on "$master" vxclustadm setmaster "$late" >/dev/null 2>&1 &
-wait_for 10 "$master waits for its HELLO" output_has 'coordinating: HELLO' on "$master" vxclustadm nodestate
+wait_for 10 "$master waits for its HELLO" output_has 'waits for all nodes to suspend' on "$master" vxclustadm nodestate
 check "Corosync of $late stalls while that HELLO waits to be sent" stall_corosync "$late"
 wait_for 30 "the reconfiguration ends with all three" settled 3 a b c
 check "$master took nobody for hung" not on "$master" grep "hangs" /var/log/vxha/vxclustd.log

@@ -20,7 +20,7 @@ wait_writers "$victim"
 wait_for 120 "the coordinator says whom it waits for, and what helps once the fencing is overdue" \
 	output_has "waits for node $victim to be fenced .*pcs stonith confirm $victim" on "$master" vxclustadm nodestate
 wait_for 5 "the other node says who knows" \
-	output_has "^reconfig: stopped: node $master coordinates" on "$other" vxclustadm nodestate
+	output_has "^reconfig: node $master coordinates" on "$other" vxclustadm nodestate
 check "I/O stands still" not writers_grow "$other"
 check "an administrator confirms that it is off" on "$master" pcs stonith confirm "$victim" --force
 wait_for 60 "the others go on" view_without "$victim"

@@ -141,7 +141,7 @@ void judge_cluster(struct judge *judge)
 
 		describe_freeze(judge, subject, sizeof(subject));
 		problem(judge, freeze_ms >= LONG_FREEZE_MS ? CRITICAL : WARNING, "cluster.frozen",
-			NULL, "%s waits for a reconfiguration%s%s.", subject, colon, why);
+			NULL, "%s is frozen%s%s.", subject, colon, why);
 		remedy(judge, "If that lasts: vxclustadm -v nodestate; pcs stonith history");
 	}
 	if (fact_flag(cluster, "quorate") && fact_flag(cluster, "lacks_quorum_device")) {
