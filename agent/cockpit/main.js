@@ -52,10 +52,11 @@ function takeStatus(next) {
 
 /**
  * After the event "missed", vxnotify sends the whole state, which the page already has. It also shows all problems.
+ * Where a change that vxconfigd makes by itself matters, another event says so in plain words.
  * @param {ClusterEvent} event
  */
 function takeEvent(event) {
-	if (event.event !== "state" && event.event !== "problem.added") {
+	if (event.event !== "state" && event.event !== "problem.added" && !event.automatic) {
 		events = [event, ...events.slice(0, EVENTS_KEPT - 1)];
 	}
 }

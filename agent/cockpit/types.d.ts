@@ -60,7 +60,7 @@ interface Disk {
 
 interface Task { id: number; type: string; state: string; group: string; volume: string; plex: string; percent: number; bytes_per_s: number; left_ms: number }
 interface Reconfiguration { time_ms: number; epoch: number; cause: string; done: boolean; freeze_ms: number; quorum_ms: number; fencing_ms: number; own_ms: number }
-interface ClusterEvent { time_ms: number; event: string; severity: string; text: string }
+interface ClusterEvent { time_ms: number; event: string; severity: string; text: string; automatic?: boolean }
 
 interface Counters { reads: number; writes: number; read_blocks: number; write_blocks: number; read_ns: number; write_ns: number }
 interface StatReport { interval_ms?: number; objects: (Counters & { group: string; name: string })[] }

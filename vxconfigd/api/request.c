@@ -55,6 +55,12 @@ bool request_is_internal(const Vx__Request *request)
 	return internal_verb(request) != INTERNAL_NONE;
 }
 
+bool author_is_daemon(const Vx__Author *author)
+{
+	return author == NULL ||
+	       strncmp(author->command_line, CONFIGD_NAME " ", strlen(CONFIGD_NAME " ")) == 0;
+}
+
 bool request_creates(const Vx__Request *request)
 {
 	return request_is(request, VERB_vxdg_init) || request_is(request, VERB_vxdg_import);

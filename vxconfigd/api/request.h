@@ -48,6 +48,8 @@ bool request_creates(const Vx__Request *request);
 /* Does it replace, resize or flush disks? That takes a fresh scan. */
 bool request_scans_first(const Vx__Request *request);
 bool request_is_internal(const Vx__Request *request); /* of vxconfigd itself, not typed */
+/* Returns true if vxconfigd has made the change by itself, or if it has no author. */
+bool author_is_daemon(const Vx__Author *author);
 
 /* The flag is followed by types, if vxstat -r is to reset only what it selects. */
 #define STAT_SELECT_FLAG "reset:"

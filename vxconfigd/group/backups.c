@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/api/request.h"
 #include "vxconfigd/describe/backup_file.h"
 #include "vxconfigd/group/context.h"
 #include "vxconfigd/group/group.h"
@@ -86,12 +87,6 @@ static struct backup_change *batch_add(struct batch *batch, const struct group *
 	PROTO_ADD(batch->pass.change, batch->pass.count, change);
 	batch->weight += 1 + records / RECORDS_A_CHANGE;
 	return &batch->pass.change[batch->pass.count - 1];
-}
-
-static bool author_is_daemon(const Vx__Author *author)
-{
-	return author == NULL ||
-	       strncmp(author->command_line, CONFIGD_NAME " ", strlen(CONFIGD_NAME " ")) == 0;
 }
 
 /* If a transaction has several requests, the backup names one that a user has issued. */

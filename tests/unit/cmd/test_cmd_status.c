@@ -485,6 +485,40 @@ START_TEST(each_committed_change_has_one_event)
 }
 END_TEST
 
+static void commit(const char *command_line)
+{
+	Vx__Outcome *outcome = PROTO_NEW(vx__outcome, Vx__Outcome);
+
+	outcome->seq = ++group->config->seq;
+	outcome->committed = true;
+	outcome->author = PROTO_NEW(vx__author, Vx__Author);
+	proto_string_set(&outcome->author->command_line, command_line);
+	PROTO_ADD(group->config->outcome, group->config->n_outcome, outcome);
+}
+
+START_TEST(the_progress_of_a_copy_is_no_event)
+{
+	commit("vxconfigd reached vol1 30720 191");
+	ck_assert_str_eq(events(), "");
+}
+END_TEST
+
+START_TEST(a_change_by_vxconfigd_is_marked_as_automatic)
+{
+	commit("vxconfigd synced volume 10 plex 22");
+	commit("vxedit -g data set comment=vxconfigd vol1");
+
+	struct json_object *model = status_model(&replies);
+	struct json_object *found = status_events(&memory, model, &replies);
+
+	ck_assert_uint_eq(fact_count(found, "events"), 2);
+	ck_assert(fact_flag(fact_item(found, "events", 0), "automatic"));
+	ck_assert(!fact_flag(fact_item(found, "events", 1), "automatic"));
+	json_object_put(found);
+	json_object_put(model);
+}
+END_TEST
+
 START_TEST(labels_are_escaped_and_buckets_are_cumulative)
 {
 	Vx__ObjStat *stat = PROTO_NEW(vx__obj_stat, Vx__ObjStat);

@@ -11,6 +11,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/print_task.h"
 
@@ -296,13 +297,23 @@ static bool outcome_is_after(const Vx__Outcome *outcome, uint64_t epoch, uint64_
 	return outcome->epoch > epoch || (outcome->epoch == epoch && outcome->seq > seq);
 }
 
+/* A running copy commits its resume point again and again (V120), which is no news. */
 static void report_change(struct diff *diff, const char *group, const Vx__Author *author)
 {
+	const char *line = author != NULL ? author->command_line : "?";
 	char text[2 * VX_REASON_MAX];
 
+	snprintf(text, sizeof(text), CONFIGD_NAME " %s ", internal_verb_name(INTERNAL_REACHED));
+	if (strncmp(line, text, strlen(text)) == 0) {
+		return;
+	}
+
+	struct json_object *event = diff_add(diff, "config.changed", "info", group, "");
+
 	snprintf(text, sizeof(text), "Disk group %s was changed from node %s: %s", group,
-		 author != NULL ? author->node : "?", author != NULL ? author->command_line : "?");
-	json_add_text(diff_add(diff, "config.changed", "info", group, ""), "text", text);
+		 author != NULL ? author->node : "?", line);
+	json_add_text(event, "text", text);
+	json_add_bool(event, "automatic", author != NULL && author_is_daemon(author));
 }
 
 /* The records list the last transactions, so a poll misses some only if all of them are new. */
