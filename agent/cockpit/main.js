@@ -136,19 +136,25 @@ function setFilter(text) {
 	view.page = 0;
 }
 
-/** @type {Record<string, (value: string) => void>} */
+/**
+ * What each button changes, and the section that shows the result if that is not at the button.
+ * @type {Record<string, {change: (value: string) => void, shownIn?: string}>}
+ */
 const ACTIONS = {
-	expand: name => view.expanded.delete(name) || view.expanded.add(name),
-	page: page => (view.page = Number(page)),
-	find: text => {
-		setFilter(text);
-		find("#volumes").scrollIntoView({ block: "nearest" });
-	},
-	plot: volume => {
-		view.volume = volume;
-		find("#io").scrollIntoView({ block: "nearest" });
-	},
+	expand: { change: name => view.expanded.delete(name) || view.expanded.add(name) },
+	page: { change: page => (view.page = Number(page)), shownIn: "volumes" },
+	find: { change: setFilter, shownIn: "volumes" },
+	plot: { change: volume => (view.volume = volume), shownIn: "io" },
 };
+
+/**
+ * The view and the keyboard's focus move together, so that the next Tab goes on from what the user sees.
+ * @param {string} id
+ */
+function goToSection(id) {
+	find(`#${id}`).scrollIntoView();
+	find(`#${id} > h2`).focus({ preventScroll: true });
+}
 
 function tick() {
 	if (cockpit.hidden) {
@@ -176,8 +182,13 @@ function followVisibility() {
 
 document.addEventListener("click", ({ target }) => {
 	if (target instanceof HTMLElement && target.dataset.action) {
-		ACTIONS[target.dataset.action](target.dataset.value || "");
+		const { change, shownIn } = ACTIONS[target.dataset.action];
+
+		change(target.dataset.value || "");
 		render();
+		if (shownIn) {
+			goToSection(shownIn);
+		}
 	}
 });
 filter.addEventListener("input", () => {
