@@ -17,6 +17,7 @@ const collator = new Intl.Collator("en", { numeric: true });
  * @typedef {object} Index
  * @property {Map<string, Volume[]>} layers The volumes below each layered volume.
  * @property {Map<string, Disk[]>} disks The disks of each group.
+ * @property {Set<string>} failedDisks The whole names of the disks that have failed or were removed.
  * @property {Map<string, Task[]>} tasks The tasks of each volume.
  * @property {import("./snapshots.js").SnapshotIndex} instant
  */
@@ -48,11 +49,13 @@ export function volumes(status, view) {
 	const index = {
 		layers: groupBy(status.volumes, volume => `${volume.group}/${volume.parent}`),
 		disks: groupBy(status.disks, disk => disk.group),
+		failedDisks: new Set(status.disks.filter(disk => ["failed", "removed"].includes(disk.state)).map(fullName)),
 		tasks: groupBy(status.tasks, task => `${task.group}/${task.volume}`),
 		instant: snapshotIndex(status),
 	};
+	const wholeNames = new Set([...status.volumes, ...status.disks].map(object => fullName(object).toLowerCase()));
 	const words = view.filter.toLowerCase().split(/\s+/).filter(Boolean);
-	const found = status.volumes.filter(volume => !volume.parent && words.every(word => matches(index, volume, word)))
+	const found = status.volumes.filter(volume => !volume.parent && words.every(word => matches(index, volume, word, wholeNames.has(word))))
 		.sort((a, b) => rank(index, a) - rank(index, b) || collator.compare(a.group, b.group) || collator.compare(a.name, b.name));
 	const page = Math.max(0, Math.min(view.page, Math.ceil(found.length / PAGE_LENGTH) - 1));
 
@@ -64,23 +67,52 @@ export function volumes(status, view) {
 	}
 	return [html("ul", "volumes", ...found.slice(page * PAGE_LENGTH, (page + 1) * PAGE_LENGTH).map(volume => volumeItem(index, view, volume))),
 		html("div", "line footer", legend({ "extent active": "up to date", "extent attaching": "attaching", "extent detached": "detached",
-			"extent stopped": "stopped", track: "rest of the disk" }), pager(page, found.length))];
+			"extent unusable": "unusable", "extent stopped": "stopped", track: "rest of the disk" }), pager(page, found.length))];
 }
 
 /**
- * A word of the form GROUP/NAME must be the whole name of a volume or disk. Any other word may be a part of a text.
+ * The whole name of a volume or disk, GROUP/NAME, finds no longer name. Any other word may be a part of a name, state or comment.
  * @param {Index} index
  * @param {Volume} volume
  * @param {string} word
+ * @param {boolean} isWholeName
  * @returns {boolean}
  */
-function matches(index, volume, word) {
-	const names = [volume.name, ...volume.plexes.flatMap(plex => plex.subdisks.map(subdisk => subdisk.disk))];
+function matches(index, volume, word, isWholeName) {
+	const names = [volume.name, ...volume.plexes.flatMap(plex => plex.subdisks.map(subdisk => subdisk.disk))]
+		.map(name => `${volume.group}/${name}`.toLowerCase());
 
-	return names.some(name => `${volume.group}/${name}`.toLowerCase() === word) ||
-		[...names, volume.group, volume.state, volume.redundancy, condition(index, volume)[0], volume.comment].join(" ")
-			.toLowerCase().includes(word) ||
-		(index.layers.get(fullName(volume)) || []).some(layer => matches(index, layer, word));
+	return (isWholeName ? names.includes(word) : [...names, ...rowTexts(index, volume)].join(" ").toLowerCase().includes(word)) ||
+		(index.layers.get(fullName(volume)) || []).some(layer => matches(index, layer, word, isWholeName));
+}
+
+/**
+ * What the filter searches beside the names of the volume and its disks.
+ * @param {Index} index
+ * @param {Volume} volume
+ */
+function rowTexts(index, volume) {
+	return [volume.state, volume.redundancy, condition(index, volume)[0], volume.comment,
+		...volume.plexes.flatMap(plex => [`${volume.group}/${plex.name}`, plexState(index, volume, plex), ...plexTags(plex)]),
+		...snapshotRows(index.instant, volume).map(row => (row instanceof Node ? row.textContent : ""))];
+}
+
+/** @param {Plex} plex */
+function plexTags(plex) {
+	return [...plex.log ? ["log"] : [], ...plex.layout === "stripe" ? ["stripe"] : []];
+}
+
+/**
+ * The last mirror of a volume is never detached, so its record still says "active" when its disk has failed.
+ * @param {Index} index
+ * @param {Volume} volume
+ * @param {Plex} plex
+ */
+function plexState(index, volume, plex) {
+	const hasFailed = plex.subdisks.length > 0 ? plex.subdisks.some(subdisk => index.failedDisks.has(`${volume.group}/${subdisk.disk}`))
+		: (index.layers.get(fullName(volume)) || []).some(layer => layer.state === "failed");
+
+	return hasFailed && plex.state !== "detached" ? "unusable" : plex.state;
 }
 
 /**
@@ -148,16 +180,17 @@ function volumeItem(index, view, volume) {
 function plexRow(index, volume, plex) {
 	const disks = index.disks.get(volume.group) || [];
 	const task = (index.tasks.get(fullName(volume)) || []).find(item => item.plex === plex.name);
-	const state = plex.state + (task ? ` ${Math.floor(task.percent)}%` : "");
+	const state = plexState(index, volume, plex);
+	const progress = task ? ` ${Math.floor(task.percent)}%` : "";
 	const byDisk = [...groupBy(plex.subdisks, subdisk => subdisk.disk)];
 	const layers = index.layers.get(fullName(volume));
 
 	return html("div", `plex${volume.parent ? " layer" : ""}`,
-		html("div", "line", icon(toneOf(plex.state)), plex.name, plex.log && tag("log"), plex.layout === "stripe" && tag("stripe"),
-			plex.state !== "active" && html("span", `word ${toneOf(plex.state)}`, state)),
+		html("div", "line", icon(toneOf(state)), plex.name, ...plexTags(plex).map(tag),
+			state !== "active" && html("span", `word ${toneOf(state)}`, state + progress)),
 		layers && byDisk.length === 0 ? note(`on ${count(layers.length, "subvolume")}`)
 			: html("div", { class: disks.length <= COLUMNS_MAX ? "places aligned" : "places", style: `--columns: ${Math.max(4, disks.length)}` },
-				...byDisk.map(([name, subdisks]) => place(disks, name, subdisks, plex.state))));
+				...byDisk.map(([name, subdisks]) => place(disks, name, subdisks, state))));
 }
 
 /**

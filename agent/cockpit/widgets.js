@@ -8,7 +8,7 @@ const STATES = {
 	ok: ["ok", "member", "running", "enabled", "started", "full", "active", "online", "up"],
 	busy: ["joining", "leaving", "rebuilding", "attaching"],
 	warning: ["warning", "degraded", "partial", "hung", "paused", "out"],
-	critical: ["critical", "failed", "down", "detached", "disabled"],
+	critical: ["critical", "failed", "down", "detached", "unusable", "disabled"],
 	off: ["stopped", "removed", "unmirrored", "waiting", "info"],
 	unknown: [],
 };
