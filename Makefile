@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Builds vxha below build/. `make help` describes each target.
+# Builds vxha below build/. `make help ALL=1` describes each target.
 #
 #   V=1                    show the commands
 #   WERROR=1               treat warnings as errors
@@ -13,7 +13,7 @@
 #
 # The targets, by the file that has them:
 #
-#   Makefile               all programs snmp build deps clean help
+#   Makefile               all programs snmp build deps clean help compile_commands.json
 #   packaging/install.mk   install uninstall install-links uninstall-links
 #   packaging/snmp.mk      install-snmp uninstall-snmp
 #   packaging/cockpit.mk   install-cockpit uninstall-cockpit
@@ -101,7 +101,7 @@ SNMPD := $(B)/snmp/vxsnmpd
 all: build ## the same as build
 programs: $(DAEMONS) $(CMDS) $(UDEV_PROBE) ## compile the programs that are installed
 snmp: $(SNMPD) ## compile the SNMP subagent, which needs net-snmp
-build: programs $(if $(SNMP_LIBS),snmp) ## compile them, and the tools of the lab
+build: programs $(if $(SNMP_LIBS),snmp) ## compile the programs, and the tools of the lab
 
 deps: ## install the Debian packages that the build and the tests need
 	$(Q)tests/deps
@@ -109,10 +109,23 @@ deps: ## install the Debian packages that the build and the tests need
 clean: ## remove all build directories
 	$(Q)rm -rf build build-p* build-san build-faults build-san-faults
 
-help: ## print this text
+MAIN_TARGETS := demo check deps build check-unit check-lint lifesim compile_commands.json install deb
+help: ## print the main targets; ALL=1 prints all targets and variables
+ifeq ($(ALL),)
+	@for target in $(MAIN_TARGETS); do \
+		sed -n "s/^$$target:.* ## //p" $(filter-out %.d,$(MAKEFILE_LIST)) | xargs -d '\n' printf '  %-21s %s\n' $$target; done
+	@printf '\n"make help ALL=1" lists all targets and variables.\n'
+else
 	@awk -F ':.* ## ' 'FNR == 1 { title = "\n" FILENAME "\n" } \
-		/^[a-z-]+:.* ## / { printf "%s  %-21s %s\n", title, $$1, $$2; title = "" }' $(filter-out %.d,$(MAKEFILE_LIST))
+		/^[a-z_.-]+:.* ## / { printf "%s  %-21s %s\n", title, $$1, $$2; title = "" }' $(filter-out %.d,$(MAKEFILE_LIST))
 	@printf '\nvariables\n'; sed -n 's/^#   \([A-Z_]*=\)/  \1/p' Makefile
+endif
+
+# The commands are those of a dry run. A file that the simulators compile again keeps its first command, that of the product.
+compile_commands.json: $(PB) always ## tell clangd and other editors how each file is compiled
+	$(call say,GEN,$@)$(MAKE) --no-print-directory --dry-run --always-make V=1 VXHA_CACHE= build test-programs | \
+		sed -n 's/^\(mkdir .* && \)\?\(.* -o .*\.c\)$$/\2/p' | \
+		jq -Rn '[inputs | { directory: "$(CURDIR)", command: ., file: (split(" ") | last) }] | unique_by(.file)' >$@
 
 # Everything comes after the schema: with another compiler all is made anew.
 .PHONY: always
