@@ -26,13 +26,28 @@ passes() {
 	(TEST_OUTPUT=$sample.out && trap 'rm -f "$TEST_OUTPUT"' EXIT && page_run "$sample")
 }
 
-# The tour calls this when it has made the disk group. It types those lines of the first screen that the tour lacks.
-first_screen_works() {
+readme_section() {
+	sed -n "/^## $1\$/,/^## /p" "$PAGE_TREE/README.md"
+}
+
+# Each check that the first screen quotes is one of the demo's step 6, in which node c is the victim.
+demo_is_quoted() {
+	local quotes quote
+
+	quotes=$(head -n 30 "$PAGE_TREE/README.md" | sed -n 's/ ([0-9]* ms)$//; s/^ *✔ //p')
+	while read -r quote; do
+		# shellcheck disable=SC2016 # these are the names in that file
+		sed 's/\$victim\|\$1\b/c/g' "$PAGE_TREE/tests/story/step-6.sh" | grep -F " \"${quote:-a quote}\" " || return 1
+	done <<<"$quotes"
+}
+
+# The tour calls this when it has made the disk group. It types those lines of "On a cluster" that the tour lacks.
+cluster_lines_work() {
 	local command
 
 	while read -r command; do
 		at a "$command" || return 1
-	done < <(sed '/^## /q' "$PAGE_TREE/README.md" | grep -vxFf <(sed '1,/^## /d' "$PAGE_TREE/README.md") | sed -n 's/^    a# //p')
+	done < <(readme_section 'On a cluster' | grep -vxFf <(readme_section 'A tour in five minutes') | sed -n 's/^    a# //p')
 	# shellcheck disable=SC2016 # the node expands it
 	eventually a 'crm_resource --wait --timeout 10s; test "$(crm_resource -r vxdg-data-clone --locate | grep -c "running on")" = 3' &&
 		at a '! crm_mon -1 | grep -A 9 "Failed Resource Actions"'
@@ -45,6 +60,7 @@ for page in $(cd "$PAGE_TREE" && ls docs/*.md crm-examples/README.md); do
 	esac
 done
 
+check "the README's first screen quotes checks that the demo makes" demo_is_quoted
 page_run README.md
 check "Pacemaker's library wrote nothing to the log for vxclustd" not lab run a grep -q stonith_api_time /var/log/syslog
 
