@@ -187,6 +187,22 @@ bool sysfs_punches_holes(const char *dir)
 	return !zeroing_allocates(NULL, dir);
 }
 
+static bool is_on_md(void *ctx, const char *dir)
+{
+	char parent[PATH_MAX], level[16];
+
+	if (sysfs_parent(dir, parent)) {
+		dir = parent;
+	}
+	return sysfs_read(dir, "md/level", level, sizeof(level)) ||
+	       sysfs_any(dir, "slaves", is_on_md, ctx);
+}
+
+bool sysfs_lies_on_md(const char *dir)
+{
+	return is_on_md(NULL, dir);
+}
+
 bool sysfs_has_write_cache(const char *dir)
 {
 	char parent[PATH_MAX], mode[32];

@@ -35,6 +35,9 @@ bool sysfs_takes_discards(const char *dir);
 /* Returns true if the device, on all its paths, can free a range so that it reads as zeroes. */
 bool sysfs_punches_holes(const char *dir);
 
+/* Returns true for an array of md, and for a device that lies on one. */
+bool sysfs_lies_on_md(const char *dir);
+
 /* Returns true for a dm-multipath map. */
 bool sysfs_is_multipath(const char *dir);
 

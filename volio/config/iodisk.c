@@ -38,6 +38,7 @@ static int iodisk_probe_device(struct iodisk *disk, dev_t device)
 	if (sysfs_block_dir(device, dir) == 0) {
 		disk->discard = sysfs_punches_holes(dir) ? IODISK_DISCARD_UNTESTED : IODISK_DISCARD_NEVER;
 		disk->writes_through = !sysfs_has_write_cache(dir);
+		disk->blocks = sysfs_lies_on_md(dir);
 	}
 	return 0;
 }

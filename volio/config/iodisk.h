@@ -57,7 +57,7 @@ struct iodisk {
 	uint32_t block;	      /* unit of I/O: 512 or more */
 	uint32_t physical_block; /* 0: unknown */
 	int lock_error;	      /* of io_lock_take() (V29) */
-	bool blocks;	      /* a file of FUSE: who begins a transfer waits for its end */
+	bool blocks;	      /* a file of FUSE, or on md: only a worker begins a transfer (V209) */
 	bool writes_through;  /* V182: it had no volatile cache when it was opened */
 	atomic_bool no_punch; /* found out: it cannot zero by itself */
 	_Atomic enum iodisk_discard discard;

@@ -101,6 +101,31 @@ START_LOOP_TEST(devices_are_identified, 0, VX_COUNT_OF(devices))
 }
 END_TEST
 
+/* V209 */
+START_TEST(md_is_found_below_a_device)
+{
+	static const char *const stack[][2] = {
+		{ "sda/sda1/partition", "1\n" },	{ "md0/md/level", "raid1\n" },
+		{ "md0/md0p1/partition", "1\n" },	{ "md0/slaves/sda1", "->sda/sda1" },
+		{ "dm-0/slaves/md0p1", "->md0/md0p1" }, { "dm-1/slaves/sda1", "->sda/sda1" },
+	};
+	static const char *const names[] = { "md0", "md0/md0p1", "dm-0", "sda/sda1", "dm-1" };
+	char root[TEMP_PATH_MAX];
+	char dir[PATH_MAX];
+
+	temp_template(root);
+	ck_assert_ptr_nonnull(mkdtemp(root));
+	for (size_t i = 0; i < VX_COUNT_OF(stack); i++) {
+		tree_add(root, stack[i][0], stack[i][1]);
+	}
+	for (size_t i = 0; i < VX_COUNT_OF(names); i++) {
+		snprintf(dir, sizeof(dir), "%s/%s", root, names[i]);
+		ck_assert_msg(sysfs_lies_on_md(dir) == (i < 3), "%s", names[i]);
+	}
+	temp_folder_remove(root);
+}
+END_TEST
+
 /* Only NVMe says by this limit that it stores zeroes; loop and others leave it at 0 in any case. */
 START_LOOP_TEST(nvme_without_deallocate_gets_no_holes, 0, 4)
 {
