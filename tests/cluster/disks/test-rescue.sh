@@ -170,6 +170,12 @@ check "... but with -f" eval 'on a vxrescue -f copy data/mirror "$OUT" && cmp "$
 check "a device gets the copy" on a sh -ec "vxrescue -f copy data/stripe $DISK/d5; cmp -n \$(stat -c %s $WORK/stripe) $DISK/d5 $WORK/stripe"
 check "a disk is no target" fails_with 'is a disk of vxha' a vxrescue -f copy data/mirror $DISK/d4
 check "... nor through standard output" fails_with 'is a disk of vxha' a sh -c "vxrescue copy data/mirror - >$DISK/d4"
+truncate -s 4m "$WORK/parted"
+sfdisk -q "$WORK/parted" <<<'start=2048'
+on a dd if=$DISK/d6 of="$WORK/parted" bs=1M seek=1 count=1 conv=notrunc status=none
+check "... nor what has one as a partition" fails_with 'has one as a partition' a vxrescue -f copy data/mirror "$WORK/parted"
+check "an image on a file system without direct I/O is read" eval 'rm "$OUT" && on a unshare -m sh -ec "mount -t ramfs none /mnt
+	dd if=$DISK/d1 of=/mnt/d1 bs=1M conv=sparse status=none; vxrescue copy data/mirror $OUT /mnt/d1" && cmp "$OUT" "$WORK/mirror"'
 check "a mistyped device does not become a file" fails_with 'no such device' a vxrescue -f copy data/mirror /dev/sdq9
 check "a full target is an error" fails_with 'incomplete.*No space' a vxrescue copy data/mirror /dev/full
 check_is "nothing was written to the disks" "$sums" "$(disk_sums)"

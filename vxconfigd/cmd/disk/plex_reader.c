@@ -60,8 +60,13 @@ static int disk_open(struct plex_reader *reader, size_t index)
 
 	for (size_t i = 0; reader->fd[index] < 0 && !dm->removed && i < group->n_path; i++) {
 		if (strcmp(group->path[i]->diskid, dm->diskid) == 0) {
-			reader->fd[index] =
-				open(group->path[i]->path, O_RDONLY | O_DIRECT | O_CLOEXEC);
+			const char *path = group->path[i]->path;
+
+			reader->fd[index] = open(path, O_RDONLY | O_DIRECT | O_CLOEXEC);
+			if (reader->fd[index] < 0 && errno == EINVAL) {
+				/* It is an image on a file system without direct I/O. */
+				reader->fd[index] = open(path, O_RDONLY | O_CLOEXEC);
+			}
 			if (reader->fd[index] < 0) {
 				return -errno;
 			}

@@ -248,7 +248,7 @@ static const char *target_open(const struct rescue_job *job, FILE *out, struct t
 	if ((!is_stream || fstat(fileno(out), &status) == 0) &&
 	    (S_ISREG(status.st_mode) || S_ISBLK(status.st_mode)) &&
 	    rescue_has_label(is_stream ? path : job->target)) {
-		return "it is a disk of vxha; choose another target";
+		return "it is a disk of vxha, or has one as a partition; choose another target";
 	}
 	out_target->fd = is_stream ? dup(fileno(out)) : target_open_existing(job);
 	if (out_target->fd < 0 || fstat(out_target->fd, &status) != 0) {

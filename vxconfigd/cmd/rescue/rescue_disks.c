@@ -2,8 +2,10 @@
 /* Finds the disk groups on a list of devices, and reads their configurations. */
 #include "vxconfigd/cmd/rescue/rescue_disks.h"
 
+#include <blkid.h>
 #include <errno.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/conf/conf.h"
 #include "base/conf/conf_patterns.h"
@@ -58,12 +60,35 @@ static int head_read_path(const char *path, struct rescue_disk *out_disk)
 	return error;
 }
 
+static bool is_label(int error)
+{
+	return error == 0 || error == -VX_E_CORRUPT || error == -VX_E_VERSION;
+}
+
+static bool partition_has_label(int fd, blkid_partition partition, struct rescue_disk *disk)
+{
+	_Alignas(VX_BLOCK) uint8_t blocks[LABEL_BLOCKS * VX_BLOCK];
+	const off_t start = blkid_partition_get_start(partition) * VX_SECTOR;
+	struct disk_label_turn turn;
+
+	return pread(fd, blocks, sizeof(blocks), start) == sizeof(blocks) &&
+	       is_label(disk_label_pick(blocks, &disk->label, &turn, disk->reason));
+}
+
 bool rescue_has_label(const char *path)
 {
 	struct rescue_disk disk = { 0 };
-	const int error = head_read_path(path, &disk);
+	bool has_label = is_label(head_read_path(path, &disk));
+	blkid_probe probe = blkid_new_probe_from_filename(path);
+	blkid_partlist list = probe != NULL ? blkid_probe_get_partitions(probe) : NULL;
+	const int count = list != NULL ? blkid_partlist_numof_partitions(list) : 0;
 
-	return error == 0 || error == -VX_E_CORRUPT || error == -VX_E_VERSION;
+	for (int i = 0; i < count && !has_label; i++) {
+		has_label = partition_has_label(blkid_probe_get_fd(probe),
+						blkid_partlist_get_partition(list, i), &disk);
+	}
+	blkid_free_probe(probe);
+	return has_label;
 }
 
 /* Returns -VX_E_NOTFOUND for a device that has nothing of a disk group. */

@@ -55,7 +55,7 @@ int rescue_group_read(struct rescue_group *group, FILE *err);
 const char *rescue_disk_path(const struct rescue_group *group, const Vx__Dm *dm);
 /* Returns true if a host has written a heartbeat or a lease since the labels were read. */
 bool rescue_group_has_advanced(const struct rescue_group *group);
-/* Returns true if the device or file has a label of vxha, even a damaged one. */
+/* Returns true if the device or file, or a partition of it, has a label, even a damaged one. */
 bool rescue_has_label(const char *path);
 
 #endif
