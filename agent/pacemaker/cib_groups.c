@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <json-c/json_object.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,21 +14,20 @@
 
 #include "agent/pacemaker/cib_load.h"
 #include "agent/pacemaker/cib_tree.h"
+#include "base/facts.h"
 #include "base/managed_groups.h"
 #include "base/paths.h"
 
-/* Returns "" for a resource of another agent. */
-static const char *resource_group(const xmlNode *root, const xmlNode *resource)
+static void resource_print_group(const xmlNode *root, const xmlNode *resource, FILE *out)
 {
-	const xmlNode *agent = resource_template(root, resource);
+	struct json_object *values = resource_parameters(root, resource);
+	const char *dgid = fact_text(values, "dgid");
+	const char *group = dgid[0] != '\0' ? dgid : fact_text(values, "diskgroup");
 
-	if (!element_has(agent, "provider", "vxha") || !element_has(agent, "type", "vxdg")) {
-		return "";
+	if (group[0] != '\0' && strchr(group, '\n') == NULL) {
+		fprintf(out, "%s\n", group);
 	}
-
-	const char *dgid = resource_parameter(root, resource, "dgid");
-
-	return dgid[0] != '\0' ? dgid : resource_parameter(root, resource, "diskgroup");
+	json_object_put(values);
 }
 
 char *cib_groups_list(const char *xml, size_t length)
@@ -45,10 +45,8 @@ char *cib_groups_list(const char *xml, size_t length)
 
 	FOR_EACH_ELEMENT(resource, root, "primitive")
 	{
-		const char *group = resource_group(root, resource);
-
-		if (group[0] != '\0' && strchr(group, '\n') == NULL) {
-			fprintf(out, "%s\n", group);
+		if (resource_has_agent(root, resource, "vxdg")) {
+			resource_print_group(root, resource, out);
 		}
 	}
 	xmlFreeDoc(document);

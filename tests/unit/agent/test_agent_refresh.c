@@ -41,11 +41,13 @@ START_TEST(resources_name_their_groups)
 		RESOURCE("template='t'", PAIR("diskgroup", "logs"))
 		RESOURCE("provider='vxha' type='vxvol'", PAIR("diskgroup", "plain"))
 		RESOURCE(VXDG, "")
+		RESOURCE("type='Dummy'", "<nvpair id='p' name='diskgroup' value='mail'/>")
+		RESOURCE(VXDG, "<nvpair id-ref='p'/>")
 		"</resources>";
 	/* clang-format on */
 	char *list = cib_groups_list(xml, strlen(xml));
 
-	ck_assert_str_eq(list, "data\n1.2.a\nlogs\n");
+	ck_assert_str_eq(list, "data\n1.2.a\nlogs\nmail\n");
 	ck_assert_int_eq(managed_groups_save(list), 0);
 	free(list);
 	ck_assert(managed_groups_have("data", "5.6.b"));
