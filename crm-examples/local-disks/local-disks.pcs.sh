@@ -9,7 +9,8 @@ set -eu
 begin
 # Without quorum the volumes are frozen, so Pacemaker must not try to stop their applications.
 # A busy Pacemaker would run one action at a time, which slows a failover and the start after a power loss.
-pcs property set stonith-enabled=true no-quorum-policy=freeze load-threshold=0%
+# By default Pacemaker gives up its own shutdown after 20 minutes, before the stop below has had its time.
+pcs property set stonith-enabled=true no-quorum-policy=freeze load-threshold=0% shutdown-escalation=65min
 # A stop waits while a resync reads from the disks of its node, so its time-out covers the longest resync.
 # The failure-timeout retries a node whose disks appear late.
 pcs resource create vxclust ocf:vxha:vxclust \

@@ -241,6 +241,9 @@ stop_time() {
 	run vxclust stop 0 || return
 	grep -qE '^vxclustadm stopnode --timeout 1(40|3.)$' "$FAKE/calls" || return
 	run vxclust start 0 || return
+	OCF_RESKEY_CRM_meta_timeout=3600000
+	run vxclust stop 0 && grep -qE '^vxclustadm stopnode --timeout 34[0-2].$' "$FAKE/calls" || return
+	run vxclust start 0 || return
 	OCF_RESKEY_CRM_meta_timeout=1000
 	patience=30 run vxclust stop 0 && called "vxclustadm stopnode --timeout 1" # the machine may be busy
 }
