@@ -22,6 +22,7 @@
 
 #include "base/limits.h"
 #include "base/log_file.h"
+#include "base/log_system.h"
 #include "base/paths.h"
 
 #define LOG_BLACKBOX_BYTES (1024 * 1024)
@@ -67,10 +68,9 @@ static void log_end_begins(int number)
 
 /*
  * Last words. The heap may be broken, and its lock held by whoever found that: from here on nothing
- * asks for memory, nor for libqb's thread, which does. What matters most comes first.
+ * asks for memory. What matters most comes first.
  */
 
-/* To these targets of libqb, none of which may be threaded. */
 static void log_say_to(uint32_t targets, const char *text)
 {
 	struct qb_log_callsite site = { .function = __func__,
@@ -174,10 +174,8 @@ static void log_last_words(const char *text)
 		log_end_say(&end, log_say_to_file, fd);
 		close(fd);
 	}
-	qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_THREADED, QB_FALSE);
 	log_end_say(&end, log_say_to_others, -1);
-	qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_THREADED, QB_TRUE);
-	qb_log_fini(); /* what its thread has still to write */
+	qb_log_fini(); /* what the queues have still to write */
 }
 
 /* Whoever aborts because malloc() failed comes here with its errno. */
@@ -257,7 +255,7 @@ int log_start(const char *name, bool foreground, bool debug)
 	log_name = name;
 	qb_log_init(name, LOG_DAEMON, LOG_NOTICE);
 	qb_log_format_set(QB_LOG_SYSLOG, "%b");
-	qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_ENABLED, QB_TRUE);
+	(void)log_system_open(name); /* If that fails, libqb's own target stays. */
 
 	qb_log_ctl(QB_LOG_STDERR, QB_LOG_CONF_ENABLED, foreground ? QB_TRUE : QB_FALSE);
 	qb_log_format_set(QB_LOG_STDERR, "%t %N[%P] %p: %b");
@@ -285,9 +283,6 @@ int log_start(const char *name, bool foreground, bool debug)
 	tzset();
 	(void)backtrace((void *[1]){ NULL }, 1);
 	log_blackbox_prepare();
-	qb_log_thread_start();
-	/* libqb's thread must be there before a target is told to use it */
-	qb_log_ctl(QB_LOG_SYSLOG, QB_LOG_CONF_THREADED, QB_TRUE);
 
 	struct sigaction crash = { .sa_handler = log_on_crash,
 				   .sa_flags = SA_RESETHAND | SA_NODEFER };

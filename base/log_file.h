@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The log file of a daemon, as a target of libqb. After the start only a thread of its own opens
- * and writes it, so a full, read-only or hung file system holds up no other thread. libqb's log
- * thread would: it writes while it holds the spin lock that each caller of qb_log() takes. A file
- * that cannot be opened or written is tried again with each line.
+ * and writes it (log_queue.h), so a full, read-only or hung file system holds up no other thread.
+ * A file that cannot be opened or written is tried again with each line.
  */
 #ifndef VX_BASE_LOG_FILE_H
 #define VX_BASE_LOG_FILE_H

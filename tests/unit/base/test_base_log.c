@@ -209,6 +209,40 @@ START_LOOP_TEST(every_end_is_told, 0, (int)(sizeof(end) / sizeof(end[0])))
 }
 END_TEST
 
+/* These stand for the C library's, whose socket has a fixed path. They wait as for a full socket. */
+static bool syslog_hangs;
+void plain_syslog(void) __asm__("syslog");
+void checked_syslog(void) __asm__("__syslog_chk");
+
+void plain_syslog(void)
+{
+	while (syslog_hangs) {
+		pause();
+	}
+}
+
+void checked_syslog(void)
+{
+	plain_syslog();
+}
+
+static void logs_beside_hung_syslog(void)
+{
+	syslog_hangs = true;
+	alarm(60);
+	log_notice("the writer hangs with this line");
+	usleep(100000);
+	log_notice("the daemon goes on");
+	log_stop();
+}
+
+START_TEST(a_hung_syslog_holds_up_no_daemon)
+{
+	ck_assert_int_eq(daemon_ends(logs_beside_hung_syslog), 0);
+	ck_assert(file_has("log", "the daemon goes on"));
+}
+END_TEST
+
 /* Who starts a daemon hears what is wrong, until the daemon serves. */
 START_TEST(the_starter_is_told)
 {
