@@ -129,6 +129,24 @@ void *proto_clone(const void *message)
 	return copy;
 }
 
+static void proto_swap(uint8_t *a, uint8_t *b, size_t offset, size_t size)
+{
+	for (size_t i = offset; i < offset + size; i++) {
+		const uint8_t byte = a[i];
+
+		a[i] = b[i];
+		b[i] = byte;
+	}
+}
+
+void proto_swap_field(void *a, void *b, const ProtobufCFieldDescriptor *field)
+{
+	const bool is_list = field->label == PROTOBUF_C_LABEL_REPEATED;
+
+	proto_swap(a, b, field->offset, is_list ? sizeof(void *) : proto_value_size(field->type));
+	proto_swap(a, b, field->quantifier_offset, is_list ? sizeof(size_t) : 0);
+}
+
 static bool proto_content_equal(const ProtobufCFieldDescriptor *field, const void *a, const void *b)
 {
 	if (field->type == PROTOBUF_C_TYPE_STRING) {

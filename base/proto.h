@@ -19,6 +19,8 @@
 void *proto_clone(const void *message);
 /* Would they pack to the same bytes? */
 bool proto_equal(const void *a, const void *b);
+/* Exchanges a field, which is no part of a oneof, between two messages of one type. */
+void proto_swap_field(void *a, void *b, const ProtobufCFieldDescriptor *field);
 /* NULL is allowed. */
 void proto_free(void *message);
 /* Packed bytes from malloc. */

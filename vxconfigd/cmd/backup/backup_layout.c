@@ -5,6 +5,7 @@
  */
 #include "vxconfigd/cmd/backup/backup_layout.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -21,6 +22,7 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/redundancy.h"
 #include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/volume/settings.h"
 
 #define GRAIN_DEFAULT_BYTES (256 << 10)
 
@@ -83,29 +85,8 @@ static const char *read_policy_word(const Vx__Vol *vol)
 	}
 }
 
-void backup_layout_describe(const Vx__Config *config, const Vx__Vol *vol,
-			    struct json_object *volume)
+static void tags_describe(const Vx__Vol *vol, struct json_object *volume)
 {
-	const Vx__Geometry geometry = volume_geometry(config, vol);
-
-	json_add_text(volume, "guid", vol->guid);
-	plexes_describe(config, vol, volume);
-	json_add_number(volume, "sector_bytes", vol->sector_bytes);
-	json_add_number(volume, "columns", geometry.columns);
-	json_add_number(volume, "stripe_unit_bytes", geometry.stripe_width * VX_SECTOR);
-	json_add_bool(volume, "layered", geometry.layered);
-	json_add_text(volume, "mirror_across", vol->mirror_across);
-	json_add_bool(volume, "allsites", vol->allsites);
-	json_add_bool(volume, "siteconsistent", vol->siteconsistent);
-	json_add_bool(volume, "exclusive", vol->exclusive);
-	json_add_bool(volume, "block", vol->block);
-	json_add_bool(volume, "checksums", vol->checksums);
-	json_add_text(volume, "usetype", vol->usetype);
-	json_add_text(volume, "read_policy", read_policy_word(vol));
-	json_add_text(volume, "comment", vol->comment);
-	json_add_text(volume, "user", vol->user);
-	json_add_text(volume, "group", vol->group);
-	json_add_number(volume, "mode", vol->mode);
 	json_list(volume, "tags");
 	for (size_t i = 0; i < vol->n_tag; i++) {
 		if (!tag_is_own(vol->tag[i]->name)) {
@@ -117,22 +98,66 @@ void backup_layout_describe(const Vx__Config *config, const Vx__Vol *vol,
 	}
 }
 
+static void setting_describe(const Vx__Vol *vol, const ProtobufCFieldDescriptor *field,
+			     struct json_object *volume)
+{
+	const void *value = (const char *)vol + field->offset;
+
+	if (value == (const void *)&vol->tag) {
+		tags_describe(vol, volume);
+	} else if (value == &vol->read_policy) {
+		json_add_text(volume, field->name, read_policy_word(vol));
+	} else if (field->type == PROTOBUF_C_TYPE_STRING) {
+		json_add_text(volume, field->name, *(char *const *)value);
+	} else if (field->type == PROTOBUF_C_TYPE_BOOL) {
+		json_add_bool(volume, field->name, *(const protobuf_c_boolean *)value);
+	} else {
+		assert(field->type == PROTOBUF_C_TYPE_UINT32);
+		json_add_number(volume, field->name, *(const uint32_t *)value);
+	}
+}
+
+void backup_layout_describe(const Vx__Config *config, const Vx__Vol *vol,
+			    struct json_object *volume)
+{
+	const Vx__Geometry geometry = volume_geometry(config, vol);
+
+	json_add_text(volume, "guid", vol->guid);
+	plexes_describe(config, vol, volume);
+	json_add_number(volume, "sector_bytes", vol->sector_bytes);
+	json_add_number(volume, "columns", geometry.columns);
+	json_add_number(volume, "stripe_unit_bytes", geometry.stripe_width * VX_SECTOR);
+	json_add_bool(volume, "layered", geometry.layered);
+	for_each_setting (setting, SETTING_BACKUP) {
+		setting_describe(vol, volume_setting_field(setting), volume);
+	}
+}
+
 /* ---- vxassist make ---- */
 
-static void words_add_settings(struct words *words, const struct json_object *volume)
+/* Adds the settings with that use as attributes, and returns true if one is not at its default. */
+static bool words_add_settings(struct words *words, const struct json_object *volume,
+			       enum setting_use use)
 {
-	static const char *const texts[] = { "user", "group", "usetype", "comment" };
+	bool is_any_set = false;
 
-	words_add(words, "exclusive=%s", fact_flag(volume, "exclusive") ? "on" : "off");
-	words_add(words, "block=%s", fact_flag(volume, "block") ? "on" : "off");
-	for (size_t i = 0; i < VX_COUNT_OF(texts); i++) {
-		if (!fact_is(volume, texts[i], "")) {
-			words_add(words, "%s=%s", texts[i], fact_text(volume, texts[i]));
+	for_each_setting (setting, use) {
+		const ProtobufCType type = volume_setting_field(setting)->type;
+		const char *name = setting->name;
+
+		if (type == PROTOBUF_C_TYPE_BOOL) {
+			words_add(words, "%s=%s", name, fact_flag(volume, name) ? "on" : "off");
+			is_any_set |= fact_flag(volume, name);
+		} else if (type == PROTOBUF_C_TYPE_STRING && !fact_is(volume, name, "")) {
+			words_add(words, "%s=%s", name, fact_text(volume, name));
+			is_any_set = true;
+		} else if (type == PROTOBUF_C_TYPE_UINT32 && fact_number(volume, name) != 0) {
+			words_add(words, "%s=%04" PRIo64, name,
+				  (uint64_t)fact_number(volume, name));
+			is_any_set = true;
 		}
 	}
-	if (fact_number(volume, "mode") != 0) {
-		words_add(words, "mode=%04" PRIo64, (uint64_t)fact_number(volume, "mode"));
-	}
+	return is_any_set;
 }
 
 static void words_add_number(struct words *words, const char *key, int64_t number)
@@ -190,7 +215,7 @@ static int target_run(const struct target *target, const struct wishes *wishes, 
 	words_add(&words, "%" PRId64, fact_number(target->volume, "size_bytes") / VX_SECTOR);
 	words_add(&words, "tag=" VOLUME_TAG_RESTORING "=%" PRId64,
 		  fact_number(target->backup, "number"));
-	words_add_settings(&words, target->volume);
+	(void)words_add_settings(&words, target->volume, SETTING_MAKE);
 	words_add_wishes(&words, target->volume, wishes);
 	words.is_quiet = is_quiet;
 
@@ -369,18 +394,17 @@ static void settings_apply(const struct target *target)
 {
 	const struct backup_run *run = target->run;
 	const char *policy = fact_text(target->volume, "read_policy");
+	struct words words = words_begin(run, "vxvol");
 
-	if (fact_flag(target->volume, "checksums")) {
-		struct words words = words_begin(run, "vxvol");
-
-		words_add(&words, "set");
-		words_add(&words, "checksums=on");
+	words_add(&words, "set");
+	if (words_add_settings(&words, target->volume, SETTING_SET)) {
 		words_add(&words, "%s", target->name);
 		(void)words_run(run, &words, vxvol_run);
+	} else {
+		words_free(&words);
 	}
 	if (strcmp(policy, "round") == 0 || strcmp(policy, "siteread") == 0) {
-		struct words words = words_begin(run, "vxvol");
-
+		words = words_begin(run, "vxvol");
 		words_add(&words, "rdpol");
 		words_add(&words, "%s", policy);
 		words_add(&words, "%s", target->name);

@@ -14,11 +14,13 @@
 #include "base/text.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/settings.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/volume/plan_permissions.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/volume/plan_site.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 
 /* One snapshot, as the command asks for it. */
@@ -138,29 +140,39 @@ static Vx__Vol *snapshot_take_earlier(Vx__Config *config, const Vx__Vol *origin,
 	return earlier;
 }
 
+/* The plex that the snapshot has preferred may have failed during the refresh. */
+static void snapshot_check_preferred(struct plan_work *work, Vx__Vol *vol)
+{
+	const Vx__Plex *plex = config_plex(work->after, vol->prefer_plex);
+
+	if (vol->prefer_plex[0] != '\0' && (plex == NULL || plex->vol_rid != vol->rid)) {
+		plan_warn(work,
+			  "snapshot %s no longer has the plex %s, which it has preferred for reads",
+			  vol->name, vol->prefer_plex);
+		proto_string_set(&vol->prefer_plex, "");
+		vol->read_policy = VX__READ_POLICY__READ_SELECT;
+	}
+}
+
 /* The snapshot gets the settings of its earlier record, if any, and else those of its origin. */
 static int snapshot_take_settings(struct plan_work *work, Vx__Vol *vol, const Vx__Vol *origin,
 				  const Vx__Vol *earlier)
 {
-	const Vx__Vol *model = earlier ?: origin;
-	const char *comment = work->attrs.comment.text ?: earlier != NULL ? earlier->comment : "";
-
-	for (size_t i = 0; earlier != NULL && i < earlier->n_tag; i++) {
-		PROTO_ADD(vol->tag, vol->n_tag, proto_clone(earlier->tag[i]));
-	}
+	volume_settings_copy(vol, earlier ?: origin,
+			     earlier != NULL ? SETTING_REFRESH : SETTING_SNAPSHOT);
 	if (earlier != NULL && earlier->guid[0] != '\0') { /* V205: it is still the same volume. */
 		proto_string_set(&vol->guid, earlier->guid);
 	}
 	if (earlier != NULL && earlier->snapshot_time_s != 0) {
 		vol->snapshot_time_s = earlier->snapshot_time_s;
 	}
-	proto_string_set(&vol->comment, comment);
-	proto_string_set(&vol->usetype, origin->usetype);
-	proto_string_set(&vol->user, model->user);
-	proto_string_set(&vol->group, model->group);
-	vol->mode = model->mode;
-	vol->exclusive = value_or(&work->attrs.exclusive, model->exclusive);
-	vol->block = value_or(&work->attrs.block, model->block);
+	if (work->attrs.comment.text != NULL) {
+		proto_string_set(&vol->comment, work->attrs.comment.text);
+	}
+	vol->exclusive = value_or(&work->attrs.exclusive, vol->exclusive);
+	vol->block = value_or(&work->attrs.block, vol->block);
+	snapshot_check_preferred(work, vol);
+	plan_site_check_kept(work, vol);
 	vol->sector_bytes = origin->sector_bytes;
 	return plan_permissions(work, vol);
 }

@@ -13,6 +13,7 @@
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/metadata/volume/relayout.h"
+#include "vxconfigd/metadata/volume/settings.h"
 #include "vxconfigd/plan/allocation/mirror_pairing.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_relayout.h"
@@ -207,15 +208,10 @@ static int logs_add(struct plan_work *work, Vx__Vol *vol, const struct plexes *o
 	return 0;
 }
 
-/* Copies the settings that belong to whichever volume has the mirrors. */
 static void settings_pass(const Vx__Vol *from, Vx__Vol *to)
 {
-	proto_string_set(&to->mirror_across, from->mirror_across);
-	to->allsites = from->allsites;
-	to->siteconsistent = from->siteconsistent;
-	to->read_policy = from->read_policy;
+	volume_settings_copy(to, from, SETTING_SUBVOLUME);
 	to->grain_len = from->grain_len;
-	to->checksums = from->checksums;
 }
 
 /* ---- a mirror of stripes becomes a stripe of mirrors ---- */
@@ -231,7 +227,6 @@ static int subvolume_add(struct plan_work *work, const Vx__Vol *vol, const struc
 	/* The mirrors were never synchronized between the end of the volume and of its stripe. */
 	const uint64_t unsynced_len = stripe->len > vol->len ? stripe->stripe_width : 0;
 
-	proto_string_set(&part->usetype, vol->usetype);
 	settings_pass(vol, part);
 	part->upper_rid = vol->rid;
 	part->column = column;

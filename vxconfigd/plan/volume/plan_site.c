@@ -31,15 +31,23 @@ void volume_set_site_flags(Vx__Config *config, const Vx__Vol *vol, bool allsites
 }
 
 /* A volume that became site-consistent now would lack a detached site's point in time. */
-static int sites_check_attached(struct plan_work *work)
+static const char *first_detached_site(const Vx__Config *config)
 {
-	for (size_t site = 0; site < work->after->dg->n_site; site++) {
-		if (site_is_detached(work->after, site)) {
-			return plan_say(work, SITE_STATE, work->after->dg->site[site]->name,
-					"detached", "set siteconsistent=on when it is back");
+	for (size_t site = 0; site < config->dg->n_site; site++) {
+		if (site_is_detached(config, site)) {
+			return config->dg->site[site]->name;
 		}
 	}
-	return 0;
+	return NULL;
+}
+
+static int sites_check_attached(struct plan_work *work)
+{
+	const char *site = first_detached_site(work->after);
+
+	return site != NULL ? plan_say(work, SITE_STATE, site, "detached",
+				       "set siteconsistent=on when it is back")
+			    : 0;
 }
 
 int plan_site_bind(struct plan_work *work, Vx__Vol *vol, bool allsites, bool siteconsistent)
@@ -54,6 +62,26 @@ int plan_site_bind(struct plan_work *work, Vx__Vol *vol, bool allsites, bool sit
 	}
 	volume_set_site_flags(work->after, vol, allsites, siteconsistent);
 	return 0;
+}
+
+void plan_site_check_kept(struct plan_work *work, Vx__Vol *vol)
+{
+	if (!vol->allsites) {
+		return;
+	}
+
+	struct site_map map = site_map(work->after);
+	const char *site = volume_missing_site(work->after, &map, vol)
+				   ?: vol->siteconsistent ? first_detached_site(work->after)
+							  : NULL;
+
+	site_map_free(&map);
+	if (site != NULL) {
+		plan_warn(work,
+			  "volume %s loses allsites=on, because it has no mirror in use at site %s",
+			  vol->name, site);
+		volume_set_site_flags(work->after, vol, false, false);
+	}
 }
 
 int plan_site_set_volume(struct plan_work *work, Vx__Vol *vol)

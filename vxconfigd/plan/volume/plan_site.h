@@ -14,7 +14,11 @@ const char *volume_missing_site(const Vx__Config *config, const struct site_map 
 /* Sets the two flags of the volume and of its subvolumes. */
 void volume_set_site_flags(Vx__Config *config, const Vx__Vol *vol, bool allsites,
 			   bool siteconsistent);
-/* Does that if it has the mirrors. This and the next two return 0 or the error of a message. */
+/* A snapshot that is made again in a refresh loses both flags, with a warning, unless it could get
+ * them now. */
+void plan_site_check_kept(struct plan_work *work, Vx__Vol *vol);
+/* Sets the flags if it has the mirrors. This and the next two return 0 or the error of a message.
+ */
 int plan_site_bind(struct plan_work *work, Vx__Vol *vol, bool allsites, bool siteconsistent);
 /* These apply the attributes of vxvol set and of vxdg set. */
 int plan_site_set_volume(struct plan_work *work, Vx__Vol *vol);
