@@ -132,7 +132,7 @@
 #define VX_BACKUP_PAUSE_MAX_MS 5000 /* ... and at most this long */
 #define VX_BACKUP_RETRY_MS 30000  /* after a backup that could not be written */
 #define VX_BACKUP_EXIT_MS 3000	  /* an ending vxconfigd waits for the last backups */
-#define VX_STEP_AGAIN_MS 5000	  /* until the master repeats a background step that has achieved nothing */
+#define VX_BACKGROUND_AGAIN_MS 5000	  /* until the master repeats a background change that has achieved nothing */
 #define VX_GONE_MS 1000		  /* so long no disk has come or gone before any counts as lost (V58) */
 #define VX_HEARTBEAT_MS 1000	  /* between two heartbeats of a disk; well below the 4 s after which a region is cleared */
 #define VX_HEARTBEAT_LATE_MS 1500 /* D57: a heartbeat without an answer for so long makes all nodes scan */
@@ -234,10 +234,10 @@
 #define VX_PATH_RETURN_MS 5000	 /* ... the data go back to a better link that has answered for so long */
 #define VX_PATH_LASTING_MS 10000 /* ... by then Corosync has usually noticed a dead link too */
 #define VX_LINKS_POLL_MS 2000	 /* R37: between two queries of Corosync's links, while a node exports disks */
-#define VX_SIDE_REPORT_MS 1000	 /* T35: between two reports of a member, while any member cannot reach a host */
-#define VX_SIDE_SETTLE_MS 4000	 /* ... the reports stay the same for so long before the master chooses a side */
-#define VX_SIDE_WAITING_MS 10000 /* ... a write that is younger has probably begun after the failure, and waits */
-#define VX_SIDE_WRITING_MS 30000 /* ... a node counts as writing for so long after a write */
+#define VX_PARTITION_REPORT_MS 1000	 /* T35: between two reports of a member, while any member cannot reach a host */
+#define VX_PARTITION_SETTLE_MS 4000	 /* ... the reports stay the same for so long before the master chooses a partition */
+#define VX_PARTITION_WAITING_MS 10000 /* ... a write that is younger has probably begun after the failure, and waits */
+#define VX_PARTITION_WRITING_MS 30000 /* ... a node counts as writing for so long after a write */
 #define VX_LINK_RETRY_MS 1000	 /* ... and is tried again at least this often */
 #define VX_HANDSHAKE_MS 3000	 /* ... each message of its handshake arrives within this time */
 #define VX_LEAVE_ASK_MS 250	 /* R32: a node with exported disks asks this often whether it may leave, */

@@ -114,7 +114,7 @@ static void iod_on_signal(void *ctx, int number)
 	{
 		for (volume = LIST_FIRST(&group->volumes); volume != NULL; volume = next) {
 			next = LIST_NEXT(volume, link);
-			if (!volume->leaving) {
+			if (!volume_is_leaving(volume)) {
 				volume_remove(volume, !group->shared, -EIO, &end->gather);
 			}
 		}

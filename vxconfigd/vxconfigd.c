@@ -30,7 +30,7 @@
 #include "vxconfigd/monitor/heal.h"
 #include "vxconfigd/monitor/iod_events.h"
 #include "vxconfigd/monitor/lookout.h"
-#include "vxconfigd/monitor/sides.h"
+#include "vxconfigd/monitor/partitions.h"
 #include "vxconfigd/reset.h"
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/group/shelf.h"
@@ -207,7 +207,7 @@ static void on_peers(void *ctx, const Vx__Peers *peers)
 	configd->cluster.has_key |= peers->has_key;
 	disk_set_peers(configd->disks, peers);
 	lookout_soon(configd);
-	sides_check(configd);
+	partitions_check(configd);
 }
 
 static void on_clust_lost(void *ctx)

@@ -125,7 +125,7 @@ struct vio *node_vio(uint32_t node)
 	const struct volume *volume = group != NULL ? LIST_FIRST(&group->volumes) : NULL;
 	struct vio *vio;
 
-	if (volume == NULL || volume->leaving || !volconf_is_usable(volume->conf) ||
+	if (volume == NULL || volume_is_leaving(volume) || !volconf_is_usable(volume->conf) ||
 	    group->activation == VX__ACTIVATION__ACT_OFF) {
 		return NULL;
 	}

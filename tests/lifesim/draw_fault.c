@@ -54,7 +54,7 @@ static void draw_blackout(const struct draft *draft)
 }
 
 /* The disk that was away still has the lock of the former owner when the hosts boot. */
-static void draw_handover(struct draft draft)
+static void draw_transfer(struct draft draft)
 {
 	const unsigned int away_ms = below(6000);
 
@@ -151,8 +151,8 @@ static void draw_kind(const struct draft *draft, enum fault_kind kind)
 	case FAULT_race:
 		emit(draft, "race lag=100ms");
 		break;
-	case FAULT_handover:
-		draw_handover(*draft);
+	case FAULT_transfer:
+		draw_transfer(*draft);
 		break;
 	case FAULT_seizure:
 		draw_seizure(draft);

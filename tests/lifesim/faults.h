@@ -25,7 +25,7 @@
 	X(rival, "hosts", false, \
 	  "another host imports the private group, by force if its owner is off") \
 	X(race, "lag", false, "all hosts import the group at the same moment") \
-	X(handover, NULL, false, \
+	X(transfer, NULL, false, \
 	  "the group changes hands while a disk is away, and then all hosts lose their power") \
 	X(seizure, "hosts", false, \
 	  "another host takes the group with -C from an owner that may be cut off") \

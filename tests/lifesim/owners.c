@@ -58,7 +58,7 @@ void owners_on_command(const struct host *host, const char *line)
 	}
 }
 
-static bool handover_is_excused(void)
+static bool transfer_is_excused(void)
 {
 	return exempts(TWIN, private_owner->had_twin && world.running->host->had_twin);
 }
@@ -73,13 +73,13 @@ void owners_on_load(const Vx__Config *config)
 	}
 	evaluates(OWNER, private_owner != NULL);
 	if (private_owner != NULL && given_up_us + COMMAND_US < owner_since_us &&
-	    !handover_is_excused()) {
+	    !transfer_is_excused()) {
 		world_fail(
 			"OWNER host %s takes the group from %s, and no command has asked for that",
 			world.running->host->node, private_owner->node);
 	}
 	if (private_owner != NULL && host != NULL && !is_asked[host->index] &&
-	    asked_us[host->index] < host->booted_us && !handover_is_excused()) {
+	    asked_us[host->index] < host->booted_us && !transfer_is_excused()) {
 		world_fail("OWNER host %s resumes the group, which %s has had since", host->node,
 			   private_owner->node);
 	}

@@ -144,7 +144,7 @@ void player_run(struct script *script, void (*draw)(void), void (*record)(const 
 	san.disk[1].ignores_holes = (head->features & WITH_HOLES_IGNORED) != 0;
 	world.copies_ahead_early = (head->features & WITH_AHEAD) != 0;
 	world.has_small_packets = (head->features & WITH_PARTS) != 0;
-	world.hands_over_early = (head->features & WITH_HANDOVERS) != 0;
+	world.changes_coordinator_early = (head->features & WITH_COORDINATORS) != 0;
 	world.ring_stall_ms = (uint32_t)head->ring_stall_ms;
 	hosts_create((unsigned int)head->hosts, head->conf);
 	if (player_has(WITH_LOCAL)) {

@@ -12,7 +12,7 @@
 
 /* The bits follow the order of the words. */
 #define FEATURE_WORDS \
-	"shared takeover sites relayout repairs moves holes-ignored handovers local ioship " \
+	"shared takeover sites relayout repairs moves holes-ignored coordinators local ioship " \
 	"reservations fencings ahead mixed devices used wait-for-all qdevice parts"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
@@ -22,7 +22,7 @@ enum script_feature {
 	WITH_REPAIRS = 1 << 4,
 	WITH_MOVES = 1 << 5,
 	WITH_HOLES_IGNORED = 1 << 6,
-	WITH_HANDOVERS = 1 << 7,
+	WITH_COORDINATORS = 1 << 7,
 	WITH_LOCAL = 1 << 8,
 	WITH_IOSHIP = 1 << 9,
 	WITH_RESERVATIONS = 1 << 10,

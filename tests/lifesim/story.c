@@ -25,7 +25,7 @@
 #define MOVE_STEPS 10
 /* The other kinds need private groups, or a SAN. */
 #define LOCAL_FAULTS \
-	~(1u << FAULT_rival | 1u << FAULT_race | 1u << FAULT_handover | 1u << FAULT_seizure | \
+	~(1u << FAULT_rival | 1u << FAULT_race | 1u << FAULT_transfer | 1u << FAULT_seizure | \
 	  1u << FAULT_rename | 1u << FAULT_twin | 1u << FAULT_site | 1u << FAULT_wipe)
 
 static struct {
@@ -476,7 +476,7 @@ void story_begin(uint64_t seed, const struct story_options *options, struct scri
 			is_local ? head->hosts + below(head->hosts + 1) : 3 + below(DISKS_MAX - 2);
 	}
 	head->features |= chance(10) ? WITH_HOLES_IGNORED : 0;
-	head->features |= seed % 2 == 0 ? WITH_HANDOVERS : 0;
+	head->features |= seed % 2 == 0 ? WITH_COORDINATORS : 0;
 	head->features |= seed % 3 == 0 ? WITH_AHEAD : 0;
 	head->features |= seed % 7 < 2 ? WITH_PARTS : 0;
 	head->features |= seed % 5 < 2 ? WITH_USED : 0;

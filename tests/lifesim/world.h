@@ -60,10 +60,10 @@ struct process {
 };
 
 struct world {
-	uint32_t ring_stall_ms;	 /* that Corosync reports; 0: its default */
-	bool hands_over_early;	 /* V183 */
-	bool copies_ahead_early; /* V210 */
-	bool has_small_packets;	 /* R18 */
+	uint32_t ring_stall_ms;		/* that Corosync reports; 0: its default */
+	bool changes_coordinator_early; /* V183 */
+	bool copies_ahead_early;	/* V210 */
+	bool has_small_packets;		/* R18 */
 	uint64_t now_us;
 	bool trace;
 	char dir[PATH_MAX / 2]; /* the files of this run */

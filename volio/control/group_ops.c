@@ -81,7 +81,7 @@ static void unload_start(struct op *op)
 	gather_begin(&unload->part, unload_done, unload);
 	for (volume = LIST_FIRST(&group->volumes); volume != NULL; volume = next) {
 		next = LIST_NEXT(volume, link);
-		if (!volume->leaving) { /* T28: a save that has failed is not tried again. */
+		if (!volume_is_leaving(volume)) { /* T28: a save that has failed is not tried again. */
 			volume_remove(volume, !volume->is_saved, -ENODEV, &unload->part);
 		}
 	}

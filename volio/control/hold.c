@@ -34,7 +34,7 @@ static struct volume *volume_by_path(struct iod *iod, const char *path)
 		}
 		LIST_FOREACH(volume, &group->volumes, link)
 		{
-			if (!volume->leaving &&
+			if (!volume_is_leaving(volume) &&
 			    strcmp(volume->conf->name, path + length + 1) == 0) {
 				return volume;
 			}

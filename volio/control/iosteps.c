@@ -116,7 +116,7 @@ static void progress_count(struct cluster *cluster, struct volume *volume, void 
 
 	(void)cluster;
 	progress->left += in_flight;
-	if (in_flight > progress->most && !volume->leaving) {
+	if (in_flight > progress->most && !volume_is_leaving(volume)) {
 		progress->most = in_flight;
 		progress->volume = volume;
 	}
@@ -253,7 +253,7 @@ static void recover_volume(struct cluster *cluster, struct volume *volume, void 
 {
 	uint32_t slots = slots_to_fold(cluster->view);
 
-	if (volume->conf->logs > 0 && slots != 0 && !volume->leaving && recover_is_mine(cluster->view, volume->group)) {
+	if (volume->conf->logs > 0 && slots != 0 && !volume_is_leaving(volume) && recover_is_mine(cluster->view, volume->group)) {
 		fold_volume(volume, slots, true, ctx);
 	}
 }
@@ -310,7 +310,7 @@ static void resume_volume(struct cluster *cluster, struct volume *volume, void *
 	bool folded = slots_to_fold(view) != 0;
 	bool has_bits = volume->map != NULL && bits_count(volume->map, volume->conf->regions) > 0;
 
-	if (volume->leaving || volume->reading) {
+	if (volume_is_leaving(volume) || volume_reads_maps(volume)) {
 		return;
 	}
 	if (volume->conf->logs > 0 && (slots_to_fold(view) >> cluster_slot(volume->group) & 1) != 0 && !MUTANT(V18_OWN)) {
@@ -328,7 +328,7 @@ static void resume_tell_lost(struct cluster *cluster, struct volume *volume, voi
 {
 	(void)cluster;
 	(void)ctx;
-	if (volume->log_lost && !volume->leaving) {
+	if (volume->log_lost && !volume_is_leaving(volume)) {
 		(void)sync_tell_lost(volume);
 	}
 }
@@ -343,7 +343,7 @@ static void resume_release(struct cluster *cluster, struct volume *volume, void 
 /* Volumes that were loaded or changed while the others' maps were read. */
 static void resume_late_volume(struct cluster *cluster, struct volume *volume, void *ctx)
 {
-	if (volume_awaits_maps(volume) && !volume->reading && !volume->leaving) {
+	if (volume_awaits_maps(volume) && !volume_reads_maps(volume) && !volume_is_leaving(volume)) {
 		volume_read_maps(volume, resume_is_full(cluster->view, volume), ctx);
 	}
 }
@@ -453,7 +453,7 @@ static void leave_removed(struct gather *gather)
 static void leave_volume(struct cluster *cluster, struct volume *volume, void *ctx)
 {
 	(void)cluster;
-	if (!volume->leaving) {
+	if (!volume_is_leaving(volume)) {
 		volume_remove(volume, true, -ENODEV, ctx);
 	}
 }
@@ -510,7 +510,7 @@ static void leave_cancel(struct cluster *cluster, uint64_t serial)
 static void abort_volume(struct cluster *cluster, struct volume *volume, void *ctx)
 {
 	(void)cluster;
-	if (!volume->leaving) {
+	if (!volume_is_leaving(volume)) {
 		volume_remove(volume, false, -EIO, ctx);
 	}
 }

@@ -300,7 +300,7 @@ static int load_compare_gone(struct load *load, char *reason)
 	}
 	LIST_FOREACH(volume, &load->group->volumes, link)
 	{
-		bool stays = volume->leaving ||
+		bool stays = volume_is_leaving(volume) ||
 			     volconf_index_vol(&load->index, volume->conf->rid) < load->config->n_vol;
 
 		if (stays && !off) {
@@ -385,7 +385,7 @@ static void load_on_drain_timeout(void *ctx)
 	for (size_t i = 0; i < load->entries; i++) {
 		struct load_entry *entry = &load->entry[i];
 
-		if (entry->held && !entry->volume->leaving &&
+		if (entry->held && !volume_is_leaving(entry->volume) &&
 		    atomic_load_explicit(&entry->volume->vio->shown_in_flight,
 					 memory_order_relaxed) > 0) {
 			gather_add(&load->part); /* so that it cannot end before the word comes */
@@ -485,7 +485,7 @@ static void load_apply(struct gather *gather)
 		case LOAD_REMOVE:
 			entry->held = false;
 			volume_busy_end(entry->volume);
-			if (!entry->volume->leaving) { /* V184: the space of its log may have a new owner already. */
+			if (!volume_is_leaving(entry->volume)) { /* V184: the space of its log may have a new owner already. */
 				volume_remove(entry->volume, LIFE_MUTANT(V184_FREED), -ENODEV, &load->part);
 			}
 			entry->volume = NULL;
@@ -533,10 +533,10 @@ static void load_maps(struct gather *gather)
 	for (size_t i = 0; i < load->entries; i++) {
 		struct volume *volume = load->entry[i].volume;
 
-		if (volume == NULL || volume->leaving) {
+		if (volume == NULL || volume_is_leaving(volume)) {
 			continue;
 		}
-		if (volume->reading || (volume->maps_ready && !load->entry[i].reread &&
+		if (volume_reads_maps(volume) || (volume->maps_ready && !load->entry[i].reread &&
 					!stale_is_in_log(&volume->stale))) {
 			continue;
 		}
@@ -604,7 +604,7 @@ static void load_done(struct gather *gather)
 	for (size_t i = load->entries; i > 0; i--) {
 		struct volume *volume = load->entry[i - 1].volume;
 
-		if (volume != NULL && !volume->leaving) {
+		if (volume != NULL && !volume_is_leaving(volume)) {
 			load_update_devices(load, volume);
 		}
 	}

@@ -81,7 +81,7 @@ static void report_coverage(Vx__VolInfo *info, const struct volume *volume)
 
 	covered_ms = copied_ms > covered_ms ? copied_ms : covered_ms;
 	info->since = volume->conf->maps.id != 0 ? volume->conf->maps.generation : volume->conf->since;
-	info->covered_ms = volume->window_recovers && !ignores_later ? 0 : now_ms - covered_ms;
+	info->covered_ms = volume->window == WINDOW_RECOVERS && !ignores_later ? 0 : now_ms - covered_ms;
 	for (size_t i = 0; i < VX_COUNT_OF(volume->losses.entry); i++) {
 		const struct plex_loss *entry = &volume->losses.entry[i];
 
@@ -110,8 +110,8 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 	info->rid = volume->conf->rid;
 	info->kstate =
 		volconf_is_usable(volume->conf) ? VX__KSTATE__KS_ENABLED : VX__KSTATE__KS_DISABLED;
-	info->suspended = volume->holds != 0 || volume->is_passive;
-	info->awaits_view = volume->awaits_view && !volume->is_passive;
+	info->suspended = volume->holds != 0 || volume->fencing == FENCING_PASSIVE;
+	info->awaits_view = volume_awaits_view(volume) && volume->fencing != FENCING_PASSIVE;
 	info->in_flight = atomic_load_explicit(&volume->vio->shown_in_flight, memory_order_relaxed);
 	info->mirrors_up_to_date = volume->conf->plexes;
 	info->logs = volume->conf->logs;
@@ -133,6 +133,7 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 		info->block_driver = report_text(driver.name);
 		info->block_grows_in_use = driver.grows_in_use;
 		info->block_len = iod->front_table[FRONT_block]->length(volume->device[FRONT_block]) / VX_SECTOR;
+		info->block_lost_discards = iod->front_table[FRONT_block]->has_lost_discards(volume->device[FRONT_block]);
 	}
 	info->trouble = report_text(trouble);
 	if (volume->device[FRONT_nbd] != NULL) {

@@ -20,7 +20,8 @@ static const struct volume *whole_of(const struct volume *volume)
 /* An exclusive volume cannot be opened before the next view, and a store has no applications. */
 static bool is_in_scope(const struct volume *whole, Vx__IoScope scope)
 {
-	if (scope == VX__IO_SCOPE__SCOPE_NONE || whole->conf->store.id != 0 || whole->is_passive) {
+	if (scope == VX__IO_SCOPE__SCOPE_NONE || whole->conf->store.id != 0 ||
+	    whole->fencing == FENCING_PASSIVE) {
 		return false;
 	}
 	if (!whole->conf->exclusive &&
@@ -74,7 +75,8 @@ static bool awaits_detach(const struct volume *volume)
 static bool can_go_on(const struct volume *volume, uint32_t ending_holds)
 {
 	return ((volume->holds & ~ending_holds) == 0 || LIFE_MUTANT(V206_SUSPENDED)) &&
-	       !volume->leaving && volconf_is_usable(volume->conf) && !awaits_detach(volume);
+	       !volume_is_leaving(volume) && volconf_is_usable(volume->conf) &&
+	       !awaits_detach(volume);
 }
 
 /* A load may bring another activation. And in a closed view nobody confirms an outage (V55). */
@@ -94,18 +96,27 @@ static uint32_t group_choose(struct iod_group *group, Vx__IoScope wanted, uint32
 	group->keeps_session = false;
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
-		volume->awaits_view =
+		const bool goes_on =
 			is_in_scope(whole_of(volume), scope) && can_go_on(volume, ending_holds);
-		count += volume->awaits_view && volume->conf->upper_rid == 0;
-		group->keeps_session |= volume->awaits_view && volume->conf->linked != 0;
+
+		/* A passive volume stays so until its subvolumes have been judged. */
+		if (volume->fencing != FENCING_PASSIVE || goes_on) {
+			volume->fencing = goes_on ? FENCING_GOES_ON : FENCING_WAITS;
+		}
+		count += goes_on && volume->conf->upper_rid == 0;
+		group->keeps_session |= goes_on && volume->conf->linked != 0;
 	}
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
-		volume->is_passive = !volume->awaits_view && group->keeps_session &&
-				     serves_copies(whole_of(volume)) &&
-				     can_go_on(volume, ending_holds);
-		volume->awaits_view = count > 0 && (volume->awaits_view || volume->is_passive);
-		volume->is_passive &= volume->awaits_view;
+		if (count == 0) {
+			volume->fencing = FENCING_WAITS;
+		} else if (volume->fencing != FENCING_GOES_ON) {
+			const bool serves = group->keeps_session &&
+					    serves_copies(whole_of(volume)) &&
+					    can_go_on(volume, ending_holds);
+
+			volume->fencing = serves ? FENCING_PASSIVE : FENCING_WAITS;
+		}
 	}
 	return count;
 }
@@ -120,7 +131,7 @@ static void group_stop(struct iod_group *group, struct gather *gather)
 		volume->owns_window |=
 			(volume->sync != NULL || volume->verify != NULL) && !LIFE_MUTANT(V206_OWN);
 		sync_stop(volume);
-		if (volume->awaits_view) {
+		if (volume_awaits_view(volume)) {
 			volume_await_view(volume, !volume_has_no_other_writer(whole_of(volume)));
 		} else {
 			volume_hold(volume, VIO_HOLD_CLUSTER, gather);
@@ -136,11 +147,11 @@ static void group_resume(struct iod_group *group, Vx__IoScope scope)
 	(void)group_choose(group, scope, VIO_HOLD_CLUSTER);
 	LIST_FOREACH(volume, &group->volumes, link)
 	{
-		if (!volume->awaits_view && serves_copies(whole_of(volume)) &&
+		if (!volume_awaits_view(volume) && serves_copies(whole_of(volume)) &&
 		    can_go_on(volume, VIO_HOLD_CLUSTER)) {
-			volume->awaits_view = volume->is_passive = true;
+			volume->fencing = FENCING_PASSIVE;
 		}
-		if (volume->awaits_view) {
+		if (volume_awaits_view(volume)) {
 			volume_release(volume, VIO_HOLD_CLUSTER);
 		}
 	}

@@ -106,7 +106,7 @@ static int suspension_check_settled(const struct suspension *suspension, char *o
 		const struct volume *volume = iod_volume(suspension->iod, asked->dgid, rid);
 
 		volume = volume != NULL ? volume : iod_volume_leaving(suspension->iod, asked->dgid, rid);
-		if (volume != NULL && ((volume->leaving && volume->vio->shown_in_flight > 0) ||
+		if (volume != NULL && ((volume_is_leaving(volume) && volume->vio->shown_in_flight > 0) ||
 				       volume_is_overdue(volume))) {
 			snprintf(out_reason, VX_REASON_MAX,
 				 "volume %s: a disk has not answered yet, and may still be written: restore its "
@@ -126,7 +126,7 @@ static bool suspension_meets_closing(const struct suspension *suspension)
 	for (size_t i = 0; i < asked->n_settled_rid && !LIFE_MUTANT(V184_LEAVER); i++) {
 		const struct volume *volume = iod_volume_leaving(suspension->iod, asked->dgid, asked->settled_rid[i]);
 
-		if (volume != NULL && volume->leaves_clean && !volume_is_overdue(volume)) {
+		if (volume != NULL && volume->removal == REMOVAL_CLEAN && !volume_is_overdue(volume)) {
 			return true;
 		}
 	}
@@ -281,7 +281,7 @@ static void suspension_hold(struct suspension *suspension)
 		struct volume *volume =
 			iod_volume(suspension->iod, suspension->asked->dgid, suspension->asked->vol_rid[i]);
 
-		if (volume != NULL && !volume->leaving) {
+		if (volume != NULL && !volume_is_leaving(volume)) {
 			volume_hold(volume, VIO_HOLD_TXN, &suspension->drained);
 		}
 	}
@@ -321,7 +321,7 @@ static void suspension_on_timer(void *ctx)
 		struct volume *volume =
 			iod_volume(suspension->iod, suspension->asked->dgid, suspension->asked->vol_rid[i]);
 
-		if (volume != NULL && !volume->leaving &&
+		if (volume != NULL && !volume_is_leaving(volume) &&
 		    (volume->map_writes > 0 || atomic_load_explicit(&volume->vio->shown_in_flight,
 								    memory_order_relaxed) > 0)) {
 			gather_add(&suspension->drained);

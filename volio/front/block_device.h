@@ -77,15 +77,15 @@ struct block_device {
 	struct block_step step;
 	struct worker_job job;
 	bool attached;
-	bool fixed_length;   /* the driver cannot resize it */
-	bool replace;	     /* it is to be detached, and attached anew */
-	bool lost;	     /* another program has detached it */
-	bool is_snapshot;    /* when udev last examined it (V103) */
-	bool was_linked;     /* V131: it may have refused a discard since they were last resumed. */
-	bool awaits_unmount; /* Until then its discards stay off, as the log has said. */
-	bool is_protected;   /* V231: it was made read-only, */
-	bool is_new;	     /* ... unless it has been attached again since */
-	bool nodes_failed;   /* nodes says what was tried, not what is there */
+	bool fixed_length;  /* the driver cannot resize it */
+	bool replace;	    /* it is to be detached, and attached anew */
+	bool lost;	    /* another program has detached it */
+	bool is_snapshot;   /* when udev last examined it (V103) */
+	bool was_linked;    /* V131: it may have refused a discard since they were last resumed. */
+	bool lost_discards; /* They could not be resumed, as the log has said. */
+	bool is_protected;  /* V231: it was made read-only, */
+	bool is_new;	    /* ... unless it has been attached again since */
+	bool nodes_failed;  /* nodes says what was tried, not what is there */
 	struct block_geometry geometry; /* that it shows */
 	struct block_geometry next_geometry;
 	struct block_nodes nodes; /* its device is the number, also after a detach; 0: none */

@@ -52,7 +52,7 @@ struct use_search {
 static bool device_is_shared(const struct block_device *device)
 {
 	return device->volume != NULL && device->volume->group->shared &&
-	       !device->volume->leaving && device->nodes.device != 0;
+	       !volume_is_leaving(device->volume) && device->nodes.device != 0;
 }
 
 static struct block_device *device_find(const struct block_front *front, dev_t number)

@@ -104,13 +104,14 @@ static bool block_take_discards(struct block_device *device)
 {
 	const bool is_mounted = device->step.error == -EBUSY;
 
-	if (device->step.error != 0 && !device->awaits_unmount) {
+	if (device->step.error != 0 && !device->lost_discards) {
 		log_warning("%s: the kernel has turned the discards of this loop device off under a snapshot, and they stay off until %s",
 			    device->nodes.path,
 			    is_mounted ? "it is unmounted" : "the volume is started again");
 	}
+	device->lost_discards = device->step.error != 0;
 	device->step.error = 0;
-	device->was_linked = device->awaits_unmount = is_mounted;
+	device->was_linked = is_mounted;
 	return is_mounted && device->volume != NULL;
 }
 
@@ -180,7 +181,7 @@ static void block_ended(struct block_step *step)
 	if (work == BLOCK_ATTACH || work == BLOCK_DETACH) {
 		loop_sweeper_kick(device->front->sweeper);
 	}
-	if (work == BLOCK_DETACH || (device->volume != NULL && !device->volume->leaving)) {
+	if (work == BLOCK_DETACH || (device->volume != NULL && !volume_is_leaving(device->volume))) {
 		block_tell(device);
 	}
 	if (later) {
@@ -349,6 +350,7 @@ static bool block_lacks_discards(struct block_device *device)
 		return false;
 	}
 	device->was_linked = sysfs_block_dir(device->nodes.device, dir) == 0 && !sysfs_takes_discards(dir);
+	device->lost_discards &= device->was_linked;
 	return device->was_linked;
 }
 
@@ -474,6 +476,11 @@ static dev_t block_device_number(const void *what)
 	const struct block_device *device = what;
 
 	return block_is_held(device) ? device->nodes.device : 0;
+}
+
+static bool block_has_lost_discards(const void *device)
+{
+	return ((const struct block_device *)device)->lost_discards;
 }
 
 static uint64_t block_length(const void *what)
@@ -734,5 +741,6 @@ const struct front_ops front_block = {
 	.opens_changed = front_block_poke,
 	.remove = block_remove,
 	.trouble = block_trouble,
+	.has_lost_discards = block_has_lost_discards,
 	.where = block_where,
 };

@@ -146,7 +146,7 @@ void fuse_on_timer(void *ctx)
 			continue;
 		}
 		openings_look(device->volume);
-		if ((device->volume->holds != 0 || device->volume->awaits_view ||
+		if ((device->volume->holds != 0 || volume_awaits_view(device->volume) ||
 		     device->volume->vio->shown_stranded) &&
 		    !device->looking) {
 			device->looking = true;

@@ -8,7 +8,7 @@
  *
  *   instant.c      keeps the links of the group, and takes the calls from outside
  *   session.c      makes the nodes agree on links, tables and coordinators (V133)
- *   handover.c     chooses the coordinators, which follow the writers (V183)
+ *   coordinator_choice.c chooses the coordinators, which follow the writers (V183)
  *   waiter.c       holds this node's application I/O until it can go on (V131, V134)
  *   coordinator.c  copies old data for the writes of all nodes (V131)
  *   ahead.c        copies ahead of an ascending writer (V210)
@@ -287,19 +287,19 @@ void session_announce(struct store *store);
 /* Sends the updates that were held back. */
 void session_flush(struct instant *instant);
 
-/* ---- handover.c ---- */
+/* ---- coordinator_choice.c ---- */
 
 /* Gives each store its coordinator, when all members are READY. Returns the set of them. */
 uint32_t coordinators_choose(struct instant *instant);
-/* Returns true while the coordinators that handovers have named are opening their stores. */
-bool session_follows_handover(const struct session *session);
+/* Returns true while new coordinators are opening their stores. */
+bool session_changes_coordinator(const struct session *session);
 /*
  * A node has asked for a copy in the family that this local store heads. Returns true if that node
  * is to be the coordinator now, for which a new session has begun.
  */
-bool handover_on_request(struct store *head, uint32_t nodeid);
+bool coordinator_choice_on_request(struct store *head, uint32_t nodeid);
 /* V208: makes this node the coordinator for the origins that only it can write. */
-void handover_claim(struct instant *instant);
+void coordinator_choice_claim(struct instant *instant);
 
 /* ---- waiter.c ---- */
 

@@ -96,7 +96,7 @@ static void instant_on_tick(void *ctx)
 		instant->read_ms = 0;
 		session_end_reading(instant);
 	}
-	handover_claim(instant);
+	coordinator_choice_claim(instant);
 	instant_run(instant);
 }
 
@@ -151,7 +151,7 @@ static struct cow_links links_collect(const struct iod_group *group)
 		const struct cow_link link = { .volume = volume->conf->rid,
 					       .conf = volume->conf->link };
 
-		if (volume->conf->has_link && !volume->leaving) {
+		if (volume->conf->has_link && !volume_is_leaving(volume)) {
 			PROTO_ADD(links.link, links.count, link);
 		}
 	}
@@ -368,7 +368,7 @@ bool instants_can_await_view(struct iod *iod)
 		const struct iod_group *group = iod_group(iod, instant->dgid);
 
 		if (group != NULL && group->keeps_session) {
-			handover_claim(instant);
+			coordinator_choice_claim(instant);
 			are_running &= instant_is_running(instant);
 		}
 	}

@@ -178,7 +178,7 @@ void instant_ios_tick(struct instant *instant)
 
 		io->is_overdue = true;
 		io->is_trial = io->transfer.kind == IO_READ &&
-			       session_follows_handover(&io->instant->session);
+			       session_changes_coordinator(&io->instant->session);
 		if (done != NULL && !io->must_end) {
 			io->done = NULL;
 			done(io, -ETIMEDOUT);

@@ -448,7 +448,7 @@ static void on_ranges(struct instant *instant, uint32_t from, const Vx__Cow *msg
 
 		if (!is_want) {
 			waiters_on_answer(instant, msg->range[i], msg->error);
-		} else if (head != NULL && !handover_on_request(head, from)) {
+		} else if (head != NULL && !coordinator_choice_on_request(head, from)) {
 			session_flush(instant);
 			coordinator_request(instant, msg->range[i], true);
 		}

@@ -313,7 +313,7 @@ void waiter_add(struct instant *instant, struct io_request *request)
 		waiter->end = MIN(waiter->end, waiter->volume->conf->length);
 	}
 	TAILQ_INSERT_TAIL(&instant->waiters, waiter, entry);
-	if (waiter->volume->leaving || ((struct volume *)request->vio->owner)->leaving) {
+	if (volume_is_leaving(waiter->volume) || volume_is_leaving(request->vio->owner)) {
 		waiter_end(waiter, -ENODEV);
 		return;
 	}
@@ -419,7 +419,7 @@ void waiters_fail(struct instant *instant, const struct volume *volume)
 	     waiter = next) {
 		next = TAILQ_NEXT(waiter, entry);
 		if (waiter->volume == volume || waiter->request->vio == volume->vio) {
-			waiter_end(waiter, volume->leaves_clean ? -ENODEV : -EIO);
+			waiter_end(waiter, volume->removal == REMOVAL_CLEAN ? -ENODEV : -EIO);
 		}
 	}
 }

@@ -113,7 +113,7 @@ Vx__DataLinks *network_describe(const struct network *network)
 {
 	Vx__DataLinks *links = links_describe(network);
 
-	links->idle_ms = VX_SIDE_WRITING_MS;
+	links->idle_ms = VX_PARTITION_WRITING_MS;
 	for (unsigned int i = 0; i < network->env.lane_count; i++) {
 		const uint64_t written_ms = network->env.lane[i]->fss_written_us / 1000;
 

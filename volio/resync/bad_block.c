@@ -65,7 +65,7 @@ static void bad_block_probed(struct worker_job *job)
 	struct volume *volume = iod_volume(bad->iod, bad->conf->dgid, bad->conf->rid);
 
 	if (volume != NULL) {
-		volume->probing = false;
+		volume->bad_blocks.is_probing = false;
 		if (bad->answers && volume->conf == bad->conf && volume->holds == 0 &&
 		    volume->map != NULL) {
 			bad_block_tell(bad, volume);
@@ -80,7 +80,7 @@ void bad_block_mend(struct volume *volume, uint64_t plex_rid, uint64_t offset, u
 	const struct volconf_plex *plex = volconf_plex(volume->conf, plex_rid);
 	struct bad_block *bad;
 
-	if (volume->probing || volume->differs.telling > 0 || plex == NULL) {
+	if (volume->bad_blocks.is_probing || volume->differs.telling > 0 || plex == NULL) {
 		return;
 	}
 	bad = malloc(sizeof(*bad));
@@ -96,6 +96,6 @@ void bad_block_mend(struct volume *volume, uint64_t plex_rid, uint64_t offset, u
 		.offset = offset,
 		.length = length,
 	};
-	volume->probing = true;
+	volume->bad_blocks.is_probing = true;
 	worker_submit(bad->iod->worker, bad->conf->disk[bad->extent.disk]->diskid, &bad->job);
 }

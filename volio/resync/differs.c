@@ -80,7 +80,7 @@ static void differs_tell(struct volume *volume, bool all)
 	struct vio_take *take;
 
 	/* The lane may have regions already, from a configuration that the main thread is about to take. */
-	if (volume->leaving || (volume->conf->regions == 0 && !volume->differs.stuck) || !differs_may_tell(volume)) {
+	if (volume_is_leaving(volume) || (volume->conf->regions == 0 && !volume->differs.stuck) || !differs_may_tell(volume)) {
 		return; /* in a later view, or whoever folds its slot (V16) */
 	}
 	take = calloc(1, sizeof(*take));

@@ -175,11 +175,11 @@ static void sync_count_unreadable(struct sync *sync, int result)
 	}
 	if (!sync->failed) {
 		sync->bad_times = 0;
-	} else if (sync->copy.unreadable && !volume->searching) {
+	} else if (sync->copy.unreadable && !volume->bad_blocks.is_searching) {
 		sync->bad_times = volume->confs == sync->bad_serial ? sync->bad_times + 1 : 1;
 		sync->bad_serial = volume->confs;
 		sync->bad_offset = sync->copy.failed_offset;
-		if (sync->bad_times < (volume->unreadable_reported ? SYNC_TRIES_REPORTED : SYNC_TRIES)) {
+		if (sync->bad_times < (volume->bad_blocks.is_reported ? SYNC_TRIES_REPORTED : SYNC_TRIES)) {
 			unreadable_search(volume, sync->copy.failed_offset, sync->copy.failed_length); /* V98 */
 			return;
 		}

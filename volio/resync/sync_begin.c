@@ -78,7 +78,7 @@ static void sync_tell_clean(struct volume *volume)
 	if (conf->zeroing != 0 && volume->zeroed == conf->zeroing) {
 		attach[attaches++] = conf->zeroing;
 	}
-	if (conf->maps.blank != 0 && !volume->reading) {
+	if (conf->maps.blank != 0 && !volume_reads_maps(volume)) {
 		attach[attaches++] = conf->maps.blank;
 	}
 	if (attaches > 0 || conf->is_new || conf->moves_log ||
@@ -139,7 +139,7 @@ static bool sync_is_idle(const struct volume *volume)
 	if (volume->sync != NULL || volume->copying || volume->verify != NULL || volume->sync_cut) {
 		return false;
 	}
-	if (volume->leaving || !volconf_is_usable(conf)) {
+	if (volume_is_leaving(volume) || !volconf_is_usable(conf)) {
 		return true;
 	}
 	return volume->maps_ready && !conf->is_new && conf->zeroing == 0 && !conf->pace.is_set && conf->pace.verify == 0 &&
@@ -157,7 +157,7 @@ static void sync_examine(struct volume *volume)
 		task_aborted(volume);
 	}
 	/* of a stopped one its map is kept; what an attach lacks is read first (V40) */
-	if (!volume->leaving && volume->maps_ready && volconf_is_usable(volume->conf) &&
+	if (!volume_is_leaving(volume) && volume->maps_ready && volconf_is_usable(volume->conf) &&
 	    !stale_is_in_log(&volume->stale) && cluster_owns(volume)) {
 		sync_start_one(volume);
 	}

@@ -153,7 +153,7 @@ void sync_forget(struct iod *iod)
 				differs_forget(volume);
 				exclusive_cut(&volume->exclusive);
 			}
-			if (group->shared && volume->window_open) {
+			if (group->shared && volume->window != WINDOW_CLOSED) {
 				volume_set_window(volume, 0, 0, NULL);
 			}
 			if (group->shared) {
@@ -352,7 +352,7 @@ static void sync_on_done(struct iod *iod, const Vx__SyncDone *done)
 		return; /* its owner did not know yet what else is to be recovered: it goes on */
 	}
 	volume->log_lost = false;
-	volume->map_dropped = volume->reading;
+	volume->map_read = volume_reads_maps(volume) ? MAP_READ_OUTDATED : MAP_READ_NONE;
 	if (volume->conf->regions > 0) {
 		volume_clear_map(volume, 0, volume->conf->regions - 1, true);
 		stale_clear(&volume->stale, done->attach, done->n_attach, 0,
@@ -384,7 +384,7 @@ static void sync_on_lost(struct volume *volume)
 	log_warning("dg=%s vol=%s: its dirty region log is lost: the whole volume will be resynchronized",
 		    volume->conf->group, volume->conf->name);
 	volume->log_lost = true;
-	if (volume->maps_ready && !volume->reading) {
+	if (volume->maps_ready && !volume_reads_maps(volume)) {
 		sync_cut(volume);
 		volume_set_map_full(volume);
 		sync_start_owned(volume->group->iod);

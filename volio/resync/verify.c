@@ -64,7 +64,7 @@ bool verify_is_wanted(const struct volume *volume)
 {
 	uint64_t number = volume->conf->pace.verify;
 
-	return number != 0 && number != volume->verified;
+	return number != 0 && number != volume->verified.number;
 }
 
 /* V174: returns a bit for the plex that the administrator has chosen, or 0. */
@@ -653,10 +653,10 @@ void verify_receive(struct iod *iod, const Vx__Verified *verified)
 	log_notice("dg=%s vol=%s: its plexes were compared in %llu ms: they differ at %llu places%s",
 		   volume->conf->group, volume->conf->name, (unsigned long long)verified->ms,
 		   (unsigned long long)verified->places, verified->fix ? " and will be resynchronized" : "");
-	volume->verified = verified->number;
-	volume->verified_places = verified->places + (verified->repaired != NULL ? verified->repaired->count : 0);
-	volume->verified_fixed = verified->fix || verified->only_unreadable || (verified->places == 0 && volume->verified_places > 0);
-	volume->verified_decayed = verified->decayed != NULL && !verified->accepts_decay ? verified->decayed->count : 0;
+	volume->verified.number = verified->number;
+	volume->verified.places = verified->places + (verified->repaired != NULL ? verified->repaired->count : 0);
+	volume->verified.is_fixed = verified->fix || verified->only_unreadable || (verified->places == 0 && volume->verified.places > 0);
+	volume->verified.decayed = verified->decayed != NULL && !verified->accepts_decay ? verified->decayed->count : 0;
 	task_verified(volume, verified);
 	control_verified(volume, verified->number);
 }

@@ -32,7 +32,8 @@ void zero_demand_ask(struct volume *volume)
 {
 	struct blank_chunks *chunks = volume->conf->chunks;
 
-	while (chunks != NULL && !volume->leaving && blank_chunks_any(chunks, BLANK_UNASKED)) {
+	while (chunks != NULL && !volume_is_leaving(volume) &&
+	       blank_chunks_any(chunks, BLANK_UNASKED)) {
 		Vx__Blank blank = VX__BLANK__INIT;
 		uint64_t wanted[WANTED_MAX];
 		uint32_t chunk = 0;

@@ -41,7 +41,7 @@ static void pass_on_timer(void *ctx)
 
 static void pass_continue_after(struct volume *volume, uint32_t delay_ms)
 {
-	if (!volume->leaving) {
+	if (!volume_is_leaving(volume)) {
 		loop_timer_set(volume->group->iod->loop, &volume->zero_pass.timer, delay_ms,
 			       pass_on_timer, volume);
 	}
@@ -72,7 +72,7 @@ static void step_on_end(struct lane_call *call)
 
 	iod_job_end(volume->group->iod, volume->group->shared);
 	volume->copying = false;
-	if (step->confs == volume->confs && has_failed && !volume->leaving) {
+	if (step->confs == volume->confs && has_failed && !volume_is_leaving(volume)) {
 		pass_fail(volume);
 	} else if (step->confs == volume->confs && call->result == 0) {
 		pass->failures = 0;

@@ -75,7 +75,7 @@ static void lease_want(struct volume *volume)
 {
 	struct block_lease *lease = &volume->lease;
 
-	if (lease->want_is_sent || volume->leaving) {
+	if (lease->want_is_sent || volume_is_leaving(volume)) {
 		return;
 	}
 	lease->want_is_sent = true;
@@ -124,7 +124,7 @@ static void search_on_done(struct gather *gather)
 		lease->is_suspect = false;
 	}
 	/* A mount that was refused ends without a report. */
-	if (lease->is_suspect && !lease->search.is_running && !volume->leaving &&
+	if (lease->is_suspect && !lease->search.is_running && !volume_is_leaving(volume) &&
 	    ++lease->search.tries < LEASE_TRIES) {
 		loop_timer_set(volume->group->iod->loop, &lease->search.timer, LEASE_PAUSE_MS,
 			       search_begin, volume);
@@ -138,7 +138,7 @@ static void search_begin(void *ctx)
 	struct block_lease *lease = &volume->lease;
 
 	lease->search.is_outdated = lease->search.is_running;
-	if (lease->search.is_running || volume->leaving || block_lease_is_held(volume)) {
+	if (lease->search.is_running || volume_is_leaving(volume) || block_lease_is_held(volume)) {
 		return;
 	}
 	loop_timer_cancel(&lease->search.timer);
@@ -365,7 +365,7 @@ static void lease_on_wanted(struct mail *mail)
 	struct block_lease *lease = &volume->lease;
 
 	lease->is_wanted = true;
-	if (volume->leaving || lease->state == LEASE_PURGING) {
+	if (volume_is_leaving(volume) || lease->state == LEASE_PURGING) {
 		lease_answer(volume, -EIO);
 	} else if (!volume->conf->exclusive) {
 		block_lease_follow(volume);
@@ -416,7 +416,7 @@ void block_lease_follow(struct volume *volume)
 	const bool is_idle = lease->state == LEASE_NONE || lease->state == LEASE_HELD;
 
 	if (lease->is_wanted && is_idle && !volume->conf->exclusive && !holder_is_ending(volume)) {
-		lease_answer(volume, volume->leaving ? -EIO : 0);
+		lease_answer(volume, volume_is_leaving(volume) ? -EIO : 0);
 	}
 	if (volume->holder.is_protected) {
 		lease->is_suspect = false;
@@ -451,7 +451,7 @@ static void lease_check_end(struct volume *volume, enum block_lease_state state)
 		holder_set_found(volume, VX__USE_KIND__USE_NONE, "");
 	}
 	lease_reply_all(volume);
-	if (lease->is_wanted && volume->leaving) {
+	if (lease->is_wanted && volume_is_leaving(volume)) {
 		lease_answer(volume, -EIO);
 	} else if (lease->is_wanted) {
 		lease_ask_begin(volume);
@@ -475,7 +475,8 @@ static void lease_on_yielded(struct lane_call *call)
 	}
 	if (call->result == 0) {
 		lease_check_end(volume, LEASE_NONE);
-	} else if (++lease->tries < LEASE_TRIES && !volume->leaving) { /* udev, or a new user */
+	} else if (++lease->tries < LEASE_TRIES &&
+		   !volume_is_leaving(volume)) { /* udev, or a new user */
 		loop_timer_set(volume->group->iod->loop, &lease->timer, LEASE_PAUSE_MS, lease_check,
 			       volume);
 	} else {
@@ -489,7 +490,7 @@ static void lease_on_checked(struct gather *gather)
 	struct block_lease *lease = &volume->lease;
 	char users[VX_REASON_MAX];
 
-	if (gather->error != 0 || volume->leaving ||
+	if (gather->error != 0 || volume_is_leaving(volume) ||
 	    opens_text_of(&volume->group->iod->opens, volume, users, sizeof(users)) > 0) {
 		if (opens_block_user(&volume->group->iod->opens, volume) != NULL) {
 			holder_set_found(
@@ -566,7 +567,7 @@ static void look_on_done(struct gather *gather)
 	struct volume *volume = VOLUME_OF(lease.look.gather, gather);
 
 	volume->lease.look.is_running = false;
-	if (volume->lease.look.is_outdated && !volume->leaving) {
+	if (volume->lease.look.is_outdated && !volume_is_leaving(volume)) {
 		look_begin(volume);
 	} else {
 		look_reply(volume, gather->error == -ESTALE && !holder_is_other(volume));
@@ -609,7 +610,7 @@ bool block_lease_defers(struct volume *volume, uint32_t nodeid, uint64_t serial)
 	const struct remote_open remote = { nodeid, serial };
 	const bool is_held = volume->conf->exclusive && block_lease_is_held(volume);
 
-	if (volume->leaving || !(is_held || look_is_needed(volume)) ||
+	if (volume_is_leaving(volume) || !(is_held || look_is_needed(volume)) ||
 	    (volume->conf->exclusive && opens_has_of(&volume->group->iod->opens, volume))) {
 		return false;
 	}

@@ -22,7 +22,7 @@ static void device_gone(void *ctx)
 
 	if (--volume->devices_going == 0 && volume->renaming) {
 		volume->renaming = false;
-		if (!volume->leaving) {
+		if (!volume_is_leaving(volume)) {
 			devices_update(volume);
 		}
 	}

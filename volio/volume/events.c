@@ -48,7 +48,7 @@ static bool control_handle_conflict(struct volume *volume, int error)
 	}
 	if (volume->group->shared) {
 		cluster_abort_on_conflict(iod->cluster, reason);
-	} else if (!volume->leaving) {
+	} else if (!volume_is_leaving(volume)) {
 		volume_fail_writes(volume, false);
 	}
 	return true;
@@ -197,9 +197,9 @@ void control_verified(struct volume *volume, uint64_t number)
 	event.dgid = volume->group->dgid;
 	event.vol_rid = volume->conf->rid;
 	event.verified = number;
-	event.places = volume->verified_places;
-	event.fixed = volume->verified_fixed;
-	event.decayed = volume->verified_decayed;
+	event.places = volume->verified.places;
+	event.fixed = volume->verified.is_fixed;
+	event.decayed = volume->verified.decayed;
 	msg.body_case = VX__IPC__BODY_IOD_SYNCED;
 	msg.iod_synced = &event;
 	control_event(volume->group->iod->control, &msg);

@@ -86,6 +86,8 @@ struct front_ops {
 	dev_t (*device_number)(const void *device);
 	/* The length in bytes that a block device shows, which may lag behind its volume's. NULL for the others. */
 	uint64_t (*length)(const void *device);
+	/* V131: the kernel keeps the discards of a block device off after a snapshot. NULL for the others. */
+	bool (*has_lost_discards)(const void *device);
 	/* What makes the devices, for people. May be NULL. */
 	struct front_driver (*driver)(const void *front);
 	/* This node begins or ceases to wait for the end of all use of its shared volumes. May be NULL. */

@@ -29,7 +29,7 @@ bool holder_is_other(const struct volume *volume)
 bool holder_is_ending(const struct volume *volume)
 {
 	return volume->holder.kind == VX__USE_KIND__USE_ENDING && !holder_is_self(volume) &&
-	       !volume->conf->exclusive && !volume->leaving && !LIFE_MUTANT(V232_WAIT);
+	       !volume->conf->exclusive && !volume_is_leaving(volume) && !LIFE_MUTANT(V232_WAIT);
 }
 
 bool holder_device_is_changing(const struct volume *volume)
@@ -152,7 +152,7 @@ static void flushes_on_wait(struct mail *mail)
 	struct holder *holder = &volume->holder;
 
 	volume_busy_begin(volume);
-	if (volume->leaving || !volume->group->shared || holder->is_searching) {
+	if (volume_is_leaving(volume) || !volume->group->shared || holder->is_searching) {
 		flushes_admit(volume);
 		return;
 	}
@@ -261,7 +261,7 @@ void holders_announce(struct iod *iod)
 		struct volume *volume = entry->volume;
 
 		if (volume == NULL || !volume->conf->exclusive || !volume->group->shared ||
-		    volume->leaving || opens_is_of_block(entry)) {
+		    volume_is_leaving(volume) || opens_is_of_block(entry)) {
 			continue;
 		}
 		if (entry->is_hold || volume->holder.is_asked ||

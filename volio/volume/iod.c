@@ -33,7 +33,7 @@ static struct volume *iod_find_volume(const struct iod *iod, const char *dgid, u
 	if (group != NULL) {
 		LIST_FOREACH(volume, &group->by_rid[rid % IOD_BUCKETS], rid_link)
 		{
-			if (volume->conf->rid == rid && volume->leaving == leaving) {
+			if (volume->conf->rid == rid && volume_is_leaving(volume) == leaving) {
 				return volume;
 			}
 		}
@@ -61,7 +61,7 @@ struct volume *iod_volume_by_name(const struct iod *iod, const char *group_name,
 		LIST_FOREACH(volume, &group->volumes, link)
 		{
 			if (strcmp(volume->conf->group, group_name) == 0 &&
-			    strcmp(volume->conf->name, name) == 0 && !volume->leaving) {
+			    strcmp(volume->conf->name, name) == 0 && !volume_is_leaving(volume)) {
 				return volume;
 			}
 		}

@@ -83,7 +83,7 @@ int map_query_submit(struct volume *volume, const struct map_query *query)
 	if (!volconf_has_maps(conf) || volume->log_lost) {
 		return -ENOENT;
 	}
-	if (volume->holds != 0 || volume->recovery_writes != 0 || volume->leaving) {
+	if (volume->holds != 0 || volume->recovery_writes != 0 || volume_is_leaving(volume)) {
 		return -EAGAIN;
 	}
 	struct query_job *read = record_alloc(1, sizeof(*read));

@@ -20,7 +20,7 @@ static int opening_check(const struct opening *opening)
 {
 	const struct volume *volume = opening->volume;
 
-	if (volume->leaving || volume->group->iod->stopping) {
+	if (volume_is_leaving(volume) || volume->group->iod->stopping) {
 		return -ENODEV;
 	}
 	if (volume->conf->awaits_image && !opening->serves_backups && !LIFE_MUTANT(V203_OPEN)) {

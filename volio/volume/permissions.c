@@ -93,7 +93,7 @@ static void permissions_take(struct volume *volume, const struct permissions_loo
 		loop_timer_set(lookup->iod->loop, &permissions->retry_timer, VX_DEVICE_RETRY_MS,
 			       permissions_on_retry, volume);
 	}
-	if (!volume->leaving) {
+	if (!volume_is_leaving(volume)) {
 		devices_update(volume);
 	}
 }

@@ -44,14 +44,15 @@ bool saver_may_write(const struct volume *volume)
 {
 	return volconf_has_maps(volume->conf) && volume->maps_ready &&
 	       LIST_EMPTY(&volume->late_writes) &&
-	       (iod_gate_is_open(volume->group) || volume->leaves_clean);
+	       (iod_gate_is_open(volume->group) || volume->removal == REMOVAL_CLEAN);
 }
 
 static void saver_on_timer(void *ctx);
 
 static void saver_plan(struct volume *volume, uint64_t delay_ms)
 {
-	if (!volume->leaving && !volume->saver.timer.armed && volconf_has_maps(volume->conf)) {
+	if (!volume_is_leaving(volume) && !volume->saver.timer.armed &&
+	    volconf_has_maps(volume->conf)) {
 		loop_timer_set(volume->group->iod->loop, &volume->saver.timer, delay_ms,
 			       saver_on_timer, volume);
 	}
@@ -171,7 +172,8 @@ static void save_begin(struct volume *volume)
 
 	save->volume = volume;
 	save->lane.conf = conf;
-	save->lane.is_for_transaction = !SLIST_EMPTY(&volume->saver.waiters) && !volume->leaving;
+	save->lane.is_for_transaction =
+		!SLIST_EMPTY(&volume->saver.waiters) && !volume_is_leaving(volume);
 	save->lane.batch.change =
 		record_alloc(unsaved_batch_grains(conf->regions, region_grains), 1);
 	save_send(save, vio_run_take_unsaved, save_on_taken);

@@ -116,7 +116,7 @@ static void search_report(const struct search *search, struct volume *volume)
 		disk_health_report_loss(search->iod, conf->disk[extent.disk]);
 	}
 	control_unreadable(volume, search->offset, conf->block, false);
-	volume->unreadable_reported = true;
+	volume->bad_blocks.is_reported = true;
 }
 
 static void search_done(struct worker_job *job)
@@ -127,7 +127,7 @@ static void search_done(struct worker_job *job)
 	bool is_found = search->is_found;
 
 	if (gather == NULL && volume != NULL) {
-		volume->searching = false;
+		volume->bad_blocks.is_searching = false;
 	}
 	if (search->reports && is_found && volume != NULL && volume->conf == search->conf) {
 		search_report(search, volume);
@@ -163,8 +163,8 @@ static void search_begin(struct volume *volume, uint64_t offset, uint64_t length
 
 void unreadable_search(struct volume *volume, uint64_t offset, uint64_t length)
 {
-	if (!volume->searching) {
-		volume->searching = true;
+	if (!volume->bad_blocks.is_searching) {
+		volume->bad_blocks.is_searching = true;
 		search_begin(volume, offset, length, NULL, true);
 	}
 }

@@ -165,7 +165,7 @@ static void volume_saved(struct lane_call *call)
 
 void volume_save(struct volume *volume, struct gather *gather)
 {
-	if (volume->conf->logs > 0 && volume->maps_ready && !volume->reading) {
+	if (volume->conf->logs > 0 && volume->maps_ready && !volume_reads_maps(volume)) {
 		volume->is_saved = true;
 		volume_clean_by(volume, vio_run_clean, volume_saved, gather);
 	} else if (volume->conf->is_fss && volume->conf->logs == 0) { /* V191: it is only flushed. */
@@ -175,7 +175,7 @@ void volume_save(struct volume *volume, struct gather *gather)
 
 void volume_clear_marks(struct volume *volume, struct gather *gather)
 {
-	if (volume->conf->logs > 0 && volume->maps_ready && !volume->reading) {
+	if (volume->conf->logs > 0 && volume->maps_ready && !volume_reads_maps(volume)) {
 		struct volume_clean *clean = volume_clean_new(volume, gather);
 
 		volume_call_init(volume, &clean->clean.call, vio_run_clean, volume_saved);
@@ -210,7 +210,7 @@ void volume_prepare_split(struct volume *volume, struct gather *gather)
 	const struct volconf *conf = volume->conf;
 	char reason[VX_REASON_MAX];
 
-	if (volume->maps_ready && !volume->reading && !volume->log_lost &&
+	if (volume->maps_ready && !volume_reads_maps(volume) && !volume->log_lost &&
 	    (volume->map == NULL || bits_count(volume->map, conf->regions) == 0)) {
 		volume_clean_by(volume, vio_run_clean, volume_split_ready, gather);
 		return;
@@ -222,7 +222,7 @@ void volume_prepare_split(struct volume *volume, struct gather *gather)
 
 void volume_prepare_point(struct volume *volume, struct gather *gather)
 {
-	if (volume->maps_ready && !volume->reading) {
+	if (volume->maps_ready && !volume_reads_maps(volume)) {
 		volume_clean_by(volume, vio_run_point, volume_split_ready, gather);
 	} else {
 		volume_prepare_split(volume, gather);
@@ -269,7 +269,7 @@ static struct lane *volume_layered_lane(const struct iod_group *group, uint64_t 
 
 	LIST_FOREACH(other, &group->volumes, link)
 	{
-		if (!other->leaving && (other->conf->rid == whole_rid || other->conf->upper_rid == whole_rid)) {
+		if (!volume_is_leaving(other) && (other->conf->rid == whole_rid || other->conf->upper_rid == whole_rid)) {
 			return other->vio->lane;
 		}
 	}
@@ -436,9 +436,8 @@ void volume_remove(struct volume *volume, bool clean, int error, struct gather *
 {
 	struct volume_end *end = volume_alloc(sizeof(*end));
 
-	assert(!volume->leaving);
-	volume->leaving = true;
-	volume->leaves_clean = clean;
+	assert(!volume_is_leaving(volume));
+	volume->removal = clean ? REMOVAL_CLEAN : REMOVAL_FAILS;
 	loop_timer_cancel(&volume->saver.timer);
 	openings_end(volume, -ENODEV, "");
 	holder_follow(volume);
@@ -505,7 +504,7 @@ void volume_busy_begin(struct volume *volume)
 void volume_busy_end(struct volume *volume)
 {
 	assert(volume->busy > 0);
-	if (volume->busy == 1 && volume->awaits_view && volume->owns_window && !volume->leaving) {
+	if (volume->busy == 1 && volume_awaits_view(volume) && volume->owns_window && !volume_is_leaving(volume)) {
 		volume->owns_window = false;
 		volume_set_window(volume, 0, 0, NULL);
 	}
@@ -522,9 +521,10 @@ void volume_busy_end(struct volume *volume)
 void volume_hold(struct volume *volume, enum vio_hold hold, struct gather *gather)
 {
 	/* V206: only the next view may resume it. */
-	const uint32_t holds = hold | (volume->awaits_view ? VIO_HOLD_CLUSTER : 0);
+	const uint32_t holds = hold | (volume_awaits_view(volume) ? VIO_HOLD_CLUSTER : 0);
 
-	volume->awaits_view = volume->is_passive = volume->owns_window = false;
+	volume->fencing = FENCING_WAITS;
+	volume->owns_window = false;
 	volume->holds |= holds;
 	volume_call(volume, gate_run_hold, holds, 0, gather);
 }
@@ -532,7 +532,7 @@ void volume_hold(struct volume *volume, enum vio_hold hold, struct gather *gathe
 /* The applications of a layered volume wait at its own gate. */
 static bool gate_is_passive(const struct volume *volume)
 {
-	return volume->is_passive && volume->conf->upper_rid == 0;
+	return volume->fencing == FENCING_PASSIVE && volume->conf->upper_rid == 0;
 }
 
 void volume_await_view(struct volume *volume, bool reads_source)
@@ -627,7 +627,7 @@ static void volume_applied(struct lane_call *call)
 		volume->window_ms = plex != NULL && !plex->filling ? clock_ms() : volume->window_ms;
 	}
 	if (conf->maps.generation != old->maps.generation) {
-		bool is_due = volume->window_recovers || volume->saver.has_flushed || volume->log_lost ||
+		bool is_due = volume->window == WINDOW_RECOVERS || volume->saver.has_flushed || volume->log_lost ||
 			      volume->map == NULL || bits_count(volume->map, old->regions) > 0;
 
 		volume->copied_ms = is_due ? clock_ms() : volume->window_ms;
@@ -635,7 +635,7 @@ static void volume_applied(struct lane_call *call)
 	volume->conf = conf;
 	volume->zeroed = 0;
 	volume->confs++;
-	volume->unreadable_reported = false;
+	volume->bad_blocks.is_reported = false;
 	if (other_regions || old->length != conf->length) {
 		fine_map_free(&volume->fine);
 	}

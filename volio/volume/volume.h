@@ -71,6 +71,48 @@ struct zero_pass {
 	struct loop_timer timer;
 };
 
+/* The window of a resync or verification, as it is set in the lane (V20). */
+enum window_state {
+	WINDOW_CLOSED,
+	WINDOW_OPEN,
+	WINDOW_RECOVERS, /* It is open, and its copy may write to plexes that are up to date. */
+};
+
+/* What the volume does while the view is closed, and a lost node is being fenced. */
+enum fencing_state {
+	FENCING_WAITS,	 /* Its I/O waits for the next view. This is also the state in an open view. */
+	FENCING_GOES_ON, /* V206: its I/O goes on. */
+	FENCING_PASSIVE, /* V208: only the transfers of copy-on-write go on. */
+};
+
+/* A volume that is being removed takes no new opens, and never returns to the first state. */
+enum removal_state {
+	REMOVAL_NONE,
+	REMOVAL_CLEAN, /* It is flushed first (V16). */
+	REMOVAL_FAILS, /* Its requests fail at once (V8). */
+};
+
+enum map_read_state {
+	MAP_READ_NONE,
+	MAP_READ_RUNS,
+	MAP_READ_OUTDATED, /* The resync has ended meanwhile, so the recovery map that is read is old. */
+};
+
+/* The two searches can run at the same time. */
+struct bad_blocks {
+	bool is_probing;   /* V23: for whether the disk of a bad block answers */
+	bool is_searching; /* V98: for a block that no plex can read, */
+	bool is_reported;  /* ... which was found under the present conf */
+};
+
+/* The last verification that has ended. */
+struct verified {
+	uint64_t number;
+	uint64_t places;  /* the differences that it found */
+	uint64_t decayed; /* V176: the places where no plex matched its checksum */
+	bool is_fixed;	  /* All differences are being repaired. */
+};
+
 #define VOLUME_OF(member, pointer) \
 	((struct volume *)((char *)(pointer) - offsetof(struct volume, member)))
 
@@ -89,9 +131,8 @@ struct volume {
 	bool equal;	       /* nobody used it before, and its plexes do not differ: until then (V49) */
 	struct stale stale;    /* what the plexes that are being attached lack (V31) */
 	struct differs differs;
-	bool window_open;      /* a window of a resync is set in the lane */
-	bool window_recovers;  /* ... and its copy may write to plexes that are up to date */
-	uint64_t window_ms;    /* V78: when the last such one was released, or an attach has ended */
+	enum window_state window;
+	uint64_t window_ms;    /* V78: when the last window that recovers was released, or an attach has ended */
 	uint64_t copied_ms;    /* V193: the same when the generation began, or that time if a recovery was due */
 	struct saver saver;
 	struct zero_pass zero_pass;
@@ -100,10 +141,7 @@ struct volume {
 	struct sync *sync;     /* this node owns the resync */
 	struct verify *verify; /* ... or compares the plexes, when there is none */
 	uint64_t confs;	       /* counts the changes of conf */
-	uint64_t verified;     /* number of the last comparison that ended */
-	uint64_t verified_places; /* the differences that it found */
-	uint64_t verified_decayed; /* V176: the places where no plex matched its checksum */
-	bool verified_fixed;      /* ... are all being repaired */
+	struct verified verified;
 	uint64_t zeroed;       /* V91: number of the zeroing that this node completed under the present conf */
 	uint64_t sync_serial;  /* of its last window, over all resyncs */
 	uint32_t passed;       /* so many owners could not copy it in this view (V25) */
@@ -124,19 +162,14 @@ struct volume {
 	uint64_t refusal_logged_ms; /* of an open (V46) */
 	struct opening_list openings; /* that wait */
 	struct exclusive exclusive;   /* what for, unless it is closed */
-	bool awaits_view; /* V206: the view has closed, and its I/O goes on */
-	bool is_passive;  /* V208: ... only for the transfers of copy-on-write */
-	bool owns_window; /* V206: ... and its window is that of a resync or verification of this node */
+	enum fencing_state fencing;
+	bool owns_window; /* V206: its I/O goes on, and its window is that of a resync or verification of this node */
 	bool closed;	  /* a transaction makes it exclusive: opens wait until that is over (V46) */
-	bool leaving;	  /* being removed: no new opens */
-	bool leaves_clean; /* ... and it is flushed first (V16) */
+	enum removal_state removal;
 	bool is_saved;	  /* volume_save() has run since the volume was suspended (T28) */
-	bool probing;	  /* the disk of a bad block is being looked at (V23) */
-	bool searching;	  /* ... or a block that no plex can read is being looked for (V98), */
-	bool unreadable_reported; /* ... and was found under the present conf */
-	bool reading;	  /* its maps are being read */
+	struct bad_blocks bad_blocks;
+	enum map_read_state map_read;
 	bool log_lost;	  /* its log lacks marks of a leaver: all of it is to be recovered (V15) */
-	bool map_dropped; /* ... and its resync ended meanwhile: what is read is old */
 	uint32_t busy;	  /* jobs and copies that use it */
 	struct gather *busy_waiter;
 	uint32_t map_writes; /* jobs that write its maps */
@@ -144,6 +177,22 @@ struct volume {
 	LIST_HEAD(, late_write) late_writes; /* others, which were given up (V54) */
 	SLIST_HEAD(volume_waiters, volume_waiter) map_waiters;
 };
+
+static inline bool volume_is_leaving(const struct volume *volume)
+{
+	return volume->removal != REMOVAL_NONE;
+}
+
+/* V206: returns true if the view has closed, and some of the volume's I/O goes on. */
+static inline bool volume_awaits_view(const struct volume *volume)
+{
+	return volume->fencing != FENCING_WAITS;
+}
+
+static inline bool volume_reads_maps(const struct volume *volume)
+{
+	return volume->map_read != MAP_READ_NONE;
+}
 
 /* Makes a volume with these holds in the lane with the fewest; takes conf over. 0 or -ENOMEM. */
 int volume_create(struct iod_group *group, struct volconf *conf, uint32_t holds,

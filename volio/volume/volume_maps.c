@@ -74,7 +74,7 @@ static void maps_end(struct maps_read *read, int error)
 	struct gather *gather = read->gather;
 	struct volume *volume = read->volume;
 
-	volume->reading = false;
+	volume->map_read = MAP_READ_NONE;
 	volconf_free(&volume->group->iod->disks, read->conf);
 	free(read->recover);
 	free(read->active);
@@ -97,7 +97,7 @@ static void maps_given(struct lane_call *call)
 	vio_log_free(read->maps.log);
 	volume->maps_ready = true;
 	volume->equal = false;
-	if (volume->map_dropped && volume->conf->regions > 0) {
+	if (volume->map_read == MAP_READ_OUTDATED && volume->conf->regions > 0) {
 		volume_clear_map(volume, 0, volume->conf->regions - 1, false);
 		if (volume->differs.told != NULL) { /* after that */
 			volume_or_map(volume, volume->differs.told);
@@ -156,7 +156,7 @@ static void maps_done(struct worker_job *job)
 	if (job->error == 0 && read->conf != conf) { /* it changed meanwhile */
 		volume_read_maps(volume, read->full, read->gather);
 		maps_end(read, 0);
-		volume->reading = true;
+		volume->map_read = MAP_READ_RUNS;
 		return;
 	}
 	if (job->error != 0) {
@@ -227,8 +227,7 @@ void volume_read_maps(struct volume *volume, bool full, struct gather *gather)
 	}
 	gather_add(gather);
 	volume_busy_begin(volume);
-	volume->reading = true;
-	volume->map_dropped = false;
+	volume->map_read = MAP_READ_RUNS;
 	read->volume = volume;
 	read->gather = gather;
 	read->conf = volconf_get(volume->conf);
@@ -277,7 +276,7 @@ static void volume_replace_map(struct volume *volume, uint64_t *map)
 	memcpy(copy, map, size);
 	free(volume->map);
 	volume->map = map;
-	volume->window_recovers = volume->window_open;
+	volume->window = volume->window != WINDOW_CLOSED ? WINDOW_RECOVERS : WINDOW_CLOSED;
 	maps->keep_log = true;
 	maps->recover = copy;
 	maps->call.lane = volume->vio->lane;
@@ -390,12 +389,16 @@ void volume_set_window(struct volume *volume, uint64_t offset, uint64_t length,
 	if (gather != NULL) {
 		gather_add(gather);
 	}
-	if (volume->window_recovers) {
+	if (volume->window == WINDOW_RECOVERS) {
 		volume->window_ms = clock_ms();
 	}
-	volume->window_open = length > 0;
-	volume->window_recovers = length > 0 && (volume->map == NULL || volume->conf->zeroing != 0 ||
-						 bits_count(volume->map, volume->conf->regions) > 0);
+	if (length == 0) {
+		volume->window = WINDOW_CLOSED;
+	} else if (volume->map == NULL || volume->conf->zeroing != 0 || bits_count(volume->map, volume->conf->regions) > 0) {
+		volume->window = WINDOW_RECOVERS;
+	} else {
+		volume->window = WINDOW_OPEN;
+	}
 	window->gather = gather;
 	window->window.start = offset;
 	window->window.end = offset + length;

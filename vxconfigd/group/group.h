@@ -73,7 +73,7 @@ struct group {
 	bool outage_is_judged; /* V55: the nodes have said which disks they access since it was disabled */
 	uint64_t outage_until_ms; /* ... and until then it counts that no other node accesses more of them */
 	bool lacks_copy; /* the last write left a copy out */
-	uint64_t step_seq, step_again_ms; /* monitor/steps.c: the configuration of the last attempt, and when the next may follow */
+	uint64_t background_seq, background_again_ms; /* monitor/background.c: the configuration of the last attempt, and when the next may follow */
 	uint64_t relayout_refused_seq, relayout_refused_ms; /* the configuration in which a step was first refused, and when */
 	struct copy_repair copy_repair;
 	struct gone_note lost; /* V58 */

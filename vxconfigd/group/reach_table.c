@@ -10,7 +10,7 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 
-#define FRESH_MS (2 * VX_SIDE_REPORT_MS)
+#define FRESH_MS (2 * VX_PARTITION_REPORT_MS)
 
 struct node_set node_set_of(const uint32_t *nodeid, size_t count)
 {
@@ -78,7 +78,7 @@ void reach_begin_view(struct reach_table *table, const struct node_set *members)
 		}
 	}
 	if (!reach_has_cut(table)) {
-		table->side.count = table->lost_hosts.count = 0;
+		table->partition.count = table->lost_hosts.count = 0;
 	}
 }
 
@@ -209,7 +209,7 @@ void reach_observe_links(struct reach_table *table, struct reach_row *row,
 	row->idle_ms = idle_ms;
 	row->links_heard_ms = now_ms;
 	if (!reach_has_cut(table)) {
-		table->side.count = table->lost_hosts.count = 0;
+		table->partition.count = table->lost_hosts.count = 0;
 	}
 }
 
@@ -233,5 +233,5 @@ bool reach_links_are_settled(const struct reach_table *table, uint64_t now_ms)
 			return false;
 		}
 	}
-	return now_ms - table->links_since_ms >= VX_SIDE_SETTLE_MS;
+	return now_ms - table->links_since_ms >= VX_PARTITION_SETTLE_MS;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Which member reaches which disk, and since when; which hosts it reaches on no data link; and the
- * side that the master has chosen from that (T35). Pure.
+ * partition that the master has chosen from that (T35). Pure.
  */
 #ifndef VX_VXCONFIGD_GROUP_REACH_TABLE_H
 #define VX_VXCONFIGD_GROUP_REACH_TABLE_H
@@ -44,7 +44,7 @@ struct reach_table {
 	struct reach_row row[VX_NODES_MAX];
 	size_t count;
 	uint64_t links_since_ms; /* when the unreachable hosts of some member last changed */
-	struct node_set side, lost_hosts; /* both empty: no side is chosen */
+	struct node_set partition, lost_hosts; /* both empty: no partition is chosen */
 };
 
 struct node_set node_set_of(const uint32_t *nodeid, size_t count);
@@ -77,7 +77,7 @@ void reach_observe_links(struct reach_table *table, struct reach_row *row,
 			 const struct node_set *unreachable, uint32_t idle_ms, uint64_t now_ms);
 /* Returns true if some member reaches some other on no link. */
 bool reach_has_cut(const struct reach_table *table);
-/* Returns true if all members have reported lately, and nothing new for VX_SIDE_SETTLE_MS. */
+/* Returns true if all members have reported lately, and nothing new for VX_PARTITION_SETTLE_MS. */
 bool reach_links_are_settled(const struct reach_table *table, uint64_t now_ms);
 
 #endif

@@ -6,7 +6,7 @@
 #include "vxconfigd/group/configd.h"
 #include "vxconfigd/monitor/gone.h"
 
-struct step_chain {
+struct background_chain {
 	unsigned int requests; /* those that await their reply */
 	bool has_progressed;   /* One of the last requests has succeeded. */
 	uint64_t again_ms;     /* Requests that have all failed are not repeated before then. */
@@ -26,13 +26,13 @@ struct monitor_context {
 	/* sight.c: the node that this master has proposed in its place; itself or 0 means none. */
 	uint32_t asked_master;
 
-	/* sides.c */
-	struct loop_timer side_timer;
-	bool side_is_querying, side_is_scanning;
-	uint64_t side_asked_ms; /* when another master was last asked for */
-	size_t side_turn;
+	/* partitions.c */
+	struct loop_timer partition_timer;
+	bool partition_is_querying, partition_is_scanning;
+	uint64_t partition_asked_ms; /* when another master was last asked for */
+	size_t partition_turn;
 
-	struct step_chain chain; /* steps.c */
+	struct background_chain chain; /* background.c */
 
 	/* outage.c */
 	uint64_t outage_next_ms; /* the nodes are not asked for their disks before then (V55) */

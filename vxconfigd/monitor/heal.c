@@ -24,7 +24,7 @@
 #include "vxconfigd/monitor/heal_group.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/outage.h"
-#include "vxconfigd/monitor/steps.h"
+#include "vxconfigd/monitor/background.h"
 #include "vxconfigd/server/server.h"
 
 struct heal {
@@ -274,7 +274,7 @@ static void heal_on_time(void *ctx)
 		next = LIST_NEXT(heal, link);
 		group_tick(heal, has_same_members);
 	}
-	steps_on_tick(configd);
+	background_on_tick(configd);
 	gone_watch(configd);
 	outage_watch_hangs(configd);
 	loop_timer_set(configd->loop, &all->timer, VX_HEARTBEAT_MS, heal_on_time, configd);

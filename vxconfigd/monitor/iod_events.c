@@ -13,14 +13,14 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/group/private.h"
-#include "vxconfigd/group/side.h"
+#include "vxconfigd/group/partition.h"
 #include "vxconfigd/monitor/context.h"
 #include "vxconfigd/monitor/failing.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/lookout.h"
 #include "vxconfigd/monitor/outage.h"
 #include "vxconfigd/monitor/shipping.h"
-#include "vxconfigd/monitor/sides.h"
+#include "vxconfigd/monitor/partitions.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/server.h"
 
@@ -160,8 +160,8 @@ static void plex_error_report(struct configd *configd, const Vx__IodPlexError *e
 		event->vol_rid, event->plex_rid, event->write ? "write error" : "I/O error", event->offset,
 		vx_strerror(event->error));
 	/* T35: the master decides for all plexes at once. Until then a write is held for its detach. */
-	if (plex != NULL && side_hides_plex(group, plex) && !LIFE_MUTANT(T35_HOLD)) {
-		if (event->write && side_excludes(configd, configd->cluster.self)) {
+	if (plex != NULL && partition_hides_plex(group, plex) && !LIFE_MUTANT(T35_HOLD)) {
+		if (event->write && partition_excludes(configd, configd->cluster.self)) {
 			iod_fail_writes(configd, event->dgid, event->vol_rid, false);
 		}
 		return;
@@ -208,14 +208,14 @@ static void on_lease_lost(void *ctx, const char *dgid)
 
 static void on_links(void *ctx, const Vx__DataLinks *links)
 {
-	sides_on_links(ctx, links);
+	partitions_on_links(ctx, links);
 }
 
 static void on_connection(void *ctx)
 {
 	struct configd *configd = ctx;
 
-	sides_on_links(configd, NULL);
+	partitions_on_links(configd, NULL);
 	if (configd->sibling != NULL) {
 		private_follow_vxiod(configd->sibling);
 	}

@@ -24,7 +24,7 @@
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/monitor/sight.h"
-#include "vxconfigd/monitor/steps.h"
+#include "vxconfigd/monitor/background.h"
 #include "vxconfigd/group/group_history.h"
 
 static bool lookout_knows(const struct configd *configd, const char *diskid)
@@ -130,7 +130,7 @@ static void lookout_decide(struct configd *configd, bool more)
 	}
 	if (cview_is_master(&configd->cluster)) {
 		group_history_update_labels(configd);
-		steps_after_scan(configd);
+		background_after_scan(configd);
 	}
 }
 

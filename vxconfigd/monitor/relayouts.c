@@ -25,7 +25,7 @@ static void step_refused(struct group *group, const Vx__Vol *vol, const Vx__Repl
 	if (group->relayout_refused_seq != group->config->seq) {
 		group->relayout_refused_seq = group->config->seq;
 		group->relayout_refused_ms = clock_ms();
-	} else if (clock_ms() - group->relayout_refused_ms >= VX_STEP_AGAIN_MS) {
+	} else if (clock_ms() - group->relayout_refused_ms >= VX_BACKGROUND_AGAIN_MS) {
 		internal_submit_record(group, INTERNAL_RELAYOUT, vol->rid, vol->name, NULL, 0,
 				       plan_refusal(reply), NULL, NULL);
 	}

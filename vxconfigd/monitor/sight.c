@@ -4,7 +4,7 @@
 
 #include "base/mutant.h"
 #include "vxconfigd/group/group.h"
-#include "vxconfigd/group/side.h"
+#include "vxconfigd/group/partition.h"
 #include "vxconfigd/monitor/context.h"
 
 /* T12: only a master with the disks of the newest configuration can enable the group. */
@@ -64,7 +64,7 @@ static const struct peer *sight_best(struct configd *configd, const struct peer 
 	for (size_t i = 0; i < configd->cluster.peer_count; i++) {
 		const struct peer *peer = &configd->cluster.peer[i];
 
-		if (peer->nodeid != except && peer->ready && !side_excludes(configd, peer->nodeid) &&
+		if (peer->nodeid != except && peer->ready && !partition_excludes(configd, peer->nodeid) &&
 		    sight_is_better(configd, best, peer)) {
 			best = peer;
 		}

@@ -17,7 +17,7 @@
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/protocol/endings.h"
 #include "vxconfigd/monitor/lookout.h"
-#include "vxconfigd/monitor/sides.h"
+#include "vxconfigd/monitor/partitions.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/relay.h"
@@ -397,7 +397,7 @@ void steps_on_message(struct configd *configd, uint32_t from, const Vx__CfgMsg *
 	} else if (msg->body_case == VX__CFG_MSG__BODY_ACCESS) {
 		disk_access_receive(configd, from, msg->access);
 	} else if (msg->body_case == VX__CFG_MSG__BODY_LINK_REPORT) {
-		sides_on_report(configd, from, msg->link_report);
+		partitions_on_report(configd, from, msg->link_report);
 	} else if (msg->body_case == VX__CFG_MSG__BODY_LEAVE_WAIT) {
 		leaving_on_wait(configd, msg->leave_wait);
 	} else if (msg->body_case == VX__CFG_MSG__BODY_RANKS) {

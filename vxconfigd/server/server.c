@@ -126,9 +126,7 @@ static void ask_on_retry(void *ctx)
 /* That a volume is synchronised is not told again by vxiod: it must get into the records. */
 static bool ask_must_succeed(const struct ask *ask)
 {
-	enum internal_verb verb = internal_verb(ask->request);
-
-	return ask->nodeid == 0 && ask->caller == 0 && (verb == INTERNAL_SYNCED || verb == INTERNAL_VERIFIED) &&
+	return ask->nodeid == 0 && ask->caller == 0 && request_has_trait(ask->request, TRAIT_ENDS_TASK) &&
 	       group_find(ask->configd, ask->request->group) != NULL;
 }
 

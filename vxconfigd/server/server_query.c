@@ -16,7 +16,7 @@
 #include "vxconfigd/metadata/record/touched.h"
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/group/shelf.h"
-#include "vxconfigd/group/side.h"
+#include "vxconfigd/group/partition.h"
 #include "vxconfigd/plan/group/plan_group_move.h"
 #include "vxconfigd/plan/plan.h"
 
@@ -53,7 +53,7 @@ static Vx__GroupInfo *query_group_info(struct group *group, const Vx__Config *co
 		info->awaits_disks = !shared && group->state == GROUP_DISABLED && group->config != NULL &&
 				     (!group->outage_is_judged || clock_ms() < group->outage_until_ms);
 	}
-	side_describe(group, info);
+	partition_describe(group, info);
 	proto_string_set(&info->state, state);
 	info->activation = group_activation(group);
 	info->hash = config == NULL || config == group->config ? group_hash(group) : 0; /* An excerpt has none. */

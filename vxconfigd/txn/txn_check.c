@@ -20,7 +20,7 @@
 #include "vxconfigd/plan/plan_harm.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
-#include "vxconfigd/group/side.h"
+#include "vxconfigd/group/partition.h"
 #include "vxconfigd/txn/txn_run.h"
 #include "vxconfigd/disk/disk_history.h"
 #include "vxconfigd/txn/txn_group_move.h"
@@ -182,7 +182,7 @@ static void txn_check_on_probe(void *ctx, int error, const char *diskid, const c
 		txn_check_no(check, -VX_E_NODISK,
 			     "does not see disk %s (%s): %s; if only one node has it, run vxdisk export there", dm->name,
 			     diskid, reason);
-	} else if (error != 0 && dm != NULL && dm->host[0] != '\0' && side_excludes(group->configd, group->configd->cluster.self)) {
+	} else if (error != 0 && dm != NULL && dm->host[0] != '\0' && partition_excludes(group->configd, group->configd->cluster.self)) {
 		txn_check_no(check, -VX_E_NODISK,
 			     "does not see disk %s, because no data link leads to node %s; repair the link, or put node %s into standby",
 			     dm->name, dm->host, group->configd->cluster.node);
@@ -224,12 +224,12 @@ static void txn_check_needed_disks(struct txn_check *check, const struct group *
 {
 	const Vx__Propose *propose = group->pending.propose;
 	const char **diskid = record_alloc(propose->n_need_disk + 1, sizeof(*diskid));
-	const bool may_skip = side_excludes(group->configd, group->configd->cluster.self) && !LIFE_MUTANT(T35_VOTE) &&
+	const bool may_skip = partition_excludes(group->configd, group->configd->cluster.self) && !LIFE_MUTANT(T35_VOTE) &&
 			      !change_extends_volume(group->config, group->pending.after);
 	size_t count = 0;
 
 	for (size_t i = 0; i < propose->n_need_disk; i++) {
-		if (!may_skip || !side_hides_disk(group, propose->need_disk[i])) {
+		if (!may_skip || !partition_hides_disk(group, propose->need_disk[i])) {
 			diskid[count++] = propose->need_disk[i];
 		}
 	}

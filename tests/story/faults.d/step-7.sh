@@ -4,8 +4,8 @@
 # Faults of step 7: the master loses power, with a command in flight
 
 broken not-folded vxiod \
-	volio/control/iosteps.c 'if (volume->conf->logs > 0 && slots != 0 && !volume->leaving' \
-	'if (volume->conf->logs > 0 && slots == 0 && !volume->leaving'
+	volio/control/iosteps.c 'if (volume->conf->logs > 0 && slots != 0 && !volume_is_leaving(volume)' \
+	'if (volume->conf->logs > 0 && slots == 0 && !volume_is_leaving(volume)'
 fault not-folded 7 'the resync of what $victim had dirty is finished' \
 	use a,b,c not-folded
 

@@ -148,7 +148,7 @@ TEST_CASE("all", .setup = hand_open, .teardown = hand_close);
 START_TEST(a_private_volume_becomes_equal)
 {
 	world_open(hand_conf(2, 0, 0, REGIONS), false);
-	world.volume->searching = true; /* This world has no disks on which to search for bad sectors. */
+	world.volume->bad_blocks.is_searching = true; /* This world has no disks on which to search for bad sectors. */
 	fail_write(3);
 	ck_assert_ptr_nonnull(world.volume->sync);
 	check_map(1 << 3);
@@ -195,7 +195,7 @@ START_TEST(only_what_was_heard_is_healed)
 	world.synced = 0;
 	hear_done(2); /* an attach would end with a hole */
 	ck_assert_uint_eq(world.synced, 0);
-	ck_assert(!world.volume->window_open);
+	ck_assert(world.volume->window == WINDOW_CLOSED);
 	hear_done(3);
 	ck_assert_uint_eq(world.synced, 1);
 	check_map(0);

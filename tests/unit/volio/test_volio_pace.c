@@ -48,7 +48,7 @@ static void copy_until(uint32_t left)
 /* Nobody is kept from writing anywhere. */
 static void check_no_window(void)
 {
-	ck_assert(!world.volume->window_open);
+	ck_assert(world.volume->window == WINDOW_CLOSED);
 	ck_assert(!world.volume->vio->window.queued);
 }
 
@@ -93,7 +93,7 @@ START_TEST(it_rests_and_goes_on)
 	pace(VX__VOL_STATE__VOL_SYNC, false, 0, HAND_REGION / VX_SECTOR);
 	copy_until(REGIONS / 2);
 	ck_assert_uint_eq(dirty(), REGIONS / 2);
-	ck_assert(world.volume->window_open);
+	ck_assert(world.volume->window != WINDOW_CLOSED);
 	pace(VX__VOL_STATE__VOL_SYNC, true, 0, HAND_REGION / VX_SECTOR);
 	copy_until(0); /* what was begun ends */
 	left = dirty();
@@ -122,7 +122,7 @@ START_TEST(it_begins_paused)
 	world_open(hand_conf(2, 0, 0, REGIONS), true);
 	pace(VX__VOL_STATE__VOL_ACTIVE, false, 0, 0);
 	copy_until(REGIONS / 2);
-	ck_assert(world.volume->window_open);
+	ck_assert(world.volume->window != WINDOW_CLOSED);
 	world_hold();
 	hand_end_disk(-1, 0);
 	sync_cut(world.volume);
@@ -160,7 +160,7 @@ START_TEST(given_up_it_is_over_and_the_bits_stay)
 	hand_turn();
 	ck_assert_uint_gt(hand.ops, 0);
 	pace(VX__VOL_STATE__VOL_NEEDSYNC, false, 0, 0);
-	ck_assert(world.volume->window_open); /* not while something of it is copied */
+	ck_assert(world.volume->window != WINDOW_CLOSED); /* not while something of it is copied */
 	copy_until(0);
 	left = dirty();
 	ck_assert_uint_gt(left, 0);

@@ -71,7 +71,7 @@ static void run(void)
 	}
 	ck_assert_ptr_null(world.volume->verify);
 	ck_assert_ptr_null(world.volume->sync);
-	ck_assert(!world.volume->window_open);
+	ck_assert(world.volume->window == WINDOW_CLOSED);
 }
 
 /* To be freed. NULL: there is none. */
@@ -311,10 +311,10 @@ START_TEST(it_is_paused_and_given_up)
 	want(NUMBER, false, true);
 	ck_assert_ptr_nonnull(world.volume->verify);
 	ck_assert_uint_eq(hand.ops, 0);
-	ck_assert(!world.volume->window_open);
+	ck_assert(world.volume->window == WINDOW_CLOSED);
 	want(NUMBER, false, false);
 	ck_assert_uint_gt(hand.ops, 0);
-	ck_assert(world.volume->window_open);
+	ck_assert(world.volume->window != WINDOW_CLOSED);
 	want(0, false, false);
 	run();
 	ck_assert_ptr_null(result(NUMBER));

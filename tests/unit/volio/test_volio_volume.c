@@ -44,7 +44,7 @@ START_TEST(new_space_is_seen_at_once)
 	world_open(hand_conf(2, 0, 0, REGIONS), true);
 	sync_start_owned(&hand.iod);
 	hand_turn();
-	ck_assert(world.volume->window_open);
+	ck_assert(world.volume->window != WINDOW_CLOSED);
 	world_hold();
 	hand_end_disk(-1, 0);
 	ck_assert_ptr_nonnull(world.volume->sync);
@@ -95,7 +95,7 @@ START_TEST(a_resync_ends_with_the_other_plex)
 	ck_assert_ptr_null(world.volume->sync);
 	sync_start_owned(&hand.iod);
 	hand_turn();
-	ck_assert(!world.volume->window_open);
+	ck_assert(world.volume->window == WINDOW_CLOSED);
 	ck_assert_uint_eq(hand.ops, 0);
 	world_close();
 }
@@ -208,7 +208,7 @@ START_TEST(each_window_is_kept_for_the_loading)
 		conf->rid = 100 + i;
 		ck_assert_int_eq(volume_create(&world.group, conf, 0, &late[i]), 0);
 		notes_apply(&hand.iod, late[i]);
-		ck_assert(late[i]->window_open);
+		ck_assert(late[i]->window != WINDOW_CLOSED);
 		volume_remove(late[i], false, -ENODEV, &world.gather);
 	}
 	gather_end(&world.gather, 0, NULL);

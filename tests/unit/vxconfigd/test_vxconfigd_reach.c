@@ -54,7 +54,7 @@ END_TEST
 
 START_TEST(a_side_needs_fresh_reports_that_have_stayed_the_same)
 {
-	const uint64_t later_ms = 1 + VX_SIDE_SETTLE_MS;
+	const uint64_t later_ms = 1 + VX_PARTITION_SETTLE_MS;
 
 	reach_observe_links(&table, reach_row(&table, 2), &first, 0, 1);
 	reach_observe_links(&table, reach_row(&table, 1), &none, 0, later_ms - 1);
@@ -62,10 +62,10 @@ START_TEST(a_side_needs_fresh_reports_that_have_stayed_the_same)
 	reach_observe_links(&table, reach_row(&table, 2), &first, 0, later_ms - 1);
 	ck_assert(!reach_links_are_settled(&table, later_ms - 1));
 	ck_assert(reach_links_are_settled(&table, later_ms));
-	table.side = first;
+	table.partition = first;
 	reach_begin_view(&table, &both);
-	ck_assert(table.side.count == 1 && !reach_links_are_settled(&table, later_ms));
+	ck_assert(table.partition.count == 1 && !reach_links_are_settled(&table, later_ms));
 	reach_begin_view(&table, &first);
-	ck_assert(table.side.count == 0 && !reach_has_cut(&table));
+	ck_assert(table.partition.count == 0 && !reach_has_cut(&table));
 }
 END_TEST

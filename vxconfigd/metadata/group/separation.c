@@ -11,14 +11,14 @@
 #include "base/proto.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 
-static Vx__SeparationSide *side_create(const Vx__Vol *vol, uint64_t since)
+static Vx__SeparatedMaps *separated_maps_create(const Vx__Vol *vol, uint64_t since)
 {
-	Vx__SeparationSide *side = PROTO_NEW(vx__separation_side, Vx__SeparationSide);
+	Vx__SeparatedMaps *saved = PROTO_NEW(vx__separated_maps, Vx__SeparatedMaps);
 
-	side->maps = vol->maps;
-	side->since = since;
-	side->shrinks = vol->shrinks;
-	return side;
+	saved->maps = vol->maps;
+	saved->since = since;
+	saved->shrinks = vol->shrinks;
+	return saved;
 }
 
 void separation_begin(const Vx__Config *config, Vx__Vol *vol)
@@ -32,8 +32,8 @@ void separation_begin(const Vx__Config *config, Vx__Vol *vol)
 	vol->apart->is_instant = vol->is_instant;
 	if (snapshot_is_tracked(config, vol) && volume_has_maps(config, origin) &&
 	    volume_has_maps(config, vol)) {
-		vol->apart->origin = side_create(origin, vol->origin_since);
-		vol->apart->own = side_create(vol, vol->snapshot_since);
+		vol->apart->origin = separated_maps_create(origin, vol->origin_since);
+		vol->apart->own = separated_maps_create(vol, vol->snapshot_since);
 		vol->apart->common_len =
 			MIN(MIN(origin->len, vol->len), vol->common_len ?: vol->len);
 	}
@@ -48,12 +48,12 @@ void separation_forget(Vx__Vol *vol)
 }
 
 /* The change maps do not cover space that a volume has lost by a shrink and gained again. */
-static bool side_has_lasted(const Vx__Config *config, const Vx__Vol *vol,
-			    const Vx__SeparationSide *side)
+static bool maps_have_lasted(const Vx__Config *config, const Vx__Vol *vol,
+			     const Vx__SeparatedMaps *saved)
 {
-	return side != NULL && volume_has_maps(config, vol) &&
-	       ((vol->maps == side->maps && vol->generation >= side->since &&
-		 vol->shrinks == side->shrinks) ||
+	return saved != NULL && volume_has_maps(config, vol) &&
+	       ((vol->maps == saved->maps && vol->generation >= saved->since &&
+		 vol->shrinks == saved->shrinks) ||
 		LIFE_MUTANT(D53_LASTED));
 }
 
@@ -89,8 +89,8 @@ void separation_end_all(Vx__Config *config)
 		vol->snapshot_of = origin->rid;
 		vol->snapshot_time_s = saved->time_s;
 		vol->is_instant = saved->is_instant;
-		if (side_has_lasted(config, origin, saved->origin) &&
-		    side_has_lasted(config, vol, saved->own)) {
+		if (maps_have_lasted(config, origin, saved->origin) &&
+		    maps_have_lasted(config, vol, saved->own)) {
 			bool is_whole = saved->common_len >= MAX(origin->len, vol->len);
 
 			vol->origin_since = saved->origin->since;

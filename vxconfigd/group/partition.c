@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What follows for this node from the data links that have failed. */
-#include "vxconfigd/group/side.h"
+#include "vxconfigd/group/partition.h"
 
 #include <stdio.h>
 
@@ -24,22 +24,23 @@ static bool disk_has_failed(const void *table, const char *diskid)
 	return reach_of_disk(table, diskid) == REACH_NONE;
 }
 
-void side_view_get(struct configd *configd, struct side_view *out_view)
+void partition_view_get(struct configd *configd, struct partition_view *out_view)
 {
 	const struct disk_access *access = disk_access_of(configd);
 	const struct reach_table *table = &access->table;
 	const Vx__View *view = configd->cluster.view;
 
-	*out_view = (struct side_view){
+	*out_view = (struct partition_view){
 		.facts = { .count = table->count, .has_failed = disk_has_failed, .ctx = table },
-		.side = { set_bits(table, &table->lost_hosts), set_bits(table, &table->side) },
+		.partition = { set_bits(table, &table->lost_hosts),
+			       set_bits(table, &table->partition) },
 	};
 	for (size_t i = 0; i < table->count; i++) {
 		const struct reach_row *row = &table->row[i];
 		const bool is_self = row->nodeid == configd->cluster.self;
 
 		out_view->self = is_self ? i : out_view->self;
-		out_view->facts.member[i] = (struct side_member){
+		out_view->facts.member[i] = (struct partition_member){
 			.name = cview_member(view, row->nodeid)->name,
 			.unreachable =
 				set_bits(table, is_self ? &access->unreachable : &row->unreachable),
@@ -49,24 +50,24 @@ void side_view_get(struct configd *configd, struct side_view *out_view)
 	}
 }
 
-bool side_excludes(struct configd *configd, uint32_t nodeid)
+bool partition_excludes(struct configd *configd, uint32_t nodeid)
 {
-	const struct node_set *side = &disk_access_of(configd)->table.side;
+	const struct node_set *partition = &disk_access_of(configd)->table.partition;
 
-	return side->count > 0 && !node_set_has(side, nodeid);
+	return partition->count > 0 && !node_set_has(partition, nodeid);
 }
 
-static bool view_hides_disk(const struct side_view *view, const Vx__Dm *dm)
+static bool view_hides_disk(const struct partition_view *view, const Vx__Dm *dm)
 {
 	return dm != NULL &&
-	       side_has_disk(&view->facts, view->facts.member[view->self].unreachable, dm);
+	       partition_has_disk(&view->facts, view->facts.member[view->self].unreachable, dm);
 }
 
-bool side_hides_plex(const struct group *group, const Vx__Plex *plex)
+bool partition_hides_plex(const struct group *group, const Vx__Plex *plex)
 {
-	struct side_view view;
+	struct partition_view view;
 
-	side_view_get(group->configd, &view);
+	partition_view_get(group->configd, &view);
 	for_each_subdisk_of (sd, group->config, plex) {
 		if (view_hides_disk(&view, subdisk_disk(group->config, sd))) {
 			return true;
@@ -75,46 +76,47 @@ bool side_hides_plex(const struct group *group, const Vx__Plex *plex)
 	return false;
 }
 
-bool side_hides_disk(const struct group *group, const char *diskid)
+bool partition_hides_disk(const struct group *group, const char *diskid)
 {
-	struct side_view view;
+	struct partition_view view;
 
-	side_view_get(group->configd, &view);
+	partition_view_get(group->configd, &view);
 	return view_hides_disk(&view, config_dm_disk(group->config, diskid));
 }
 
-bool side_is_in_doubt(const struct group *group)
+bool partition_is_in_doubt(const struct group *group)
 {
-	struct side_view view;
+	struct partition_view view;
 
-	side_view_get(group->configd, &view);
+	partition_view_get(group->configd, &view);
 	for_each_disk (dm, group->config) {
 		if (view_hides_disk(&view, dm)) {
-			return (view.side.members >> view.self & 1) == 0;
+			return (view.partition.members >> view.self & 1) == 0;
 		}
 	}
 	return false;
 }
 
-bool side_keeps(void *ctx, const char *diskid)
+bool partition_keeps(void *ctx, const char *diskid)
 {
 	const struct group *group = ctx;
 	const Vx__Dm *dm = config_dm_disk(group->config, diskid);
-	struct side_view view;
+	struct partition_view view;
 
-	side_view_get(group->configd, &view);
-	return dm == NULL || view.side.members == 0 || side_keeps_disk(&view.facts, view.side, dm);
+	partition_view_get(group->configd, &view);
+	return dm == NULL || view.partition.members == 0 ||
+	       partition_keeps_disk(&view.facts, view.partition, dm);
 }
 
-void side_describe(const struct group *group, Vx__GroupInfo *info)
+void partition_describe(const struct group *group, Vx__GroupInfo *info)
 {
-	struct side_view view;
+	struct partition_view view;
 	char reason[VX_REASON_MAX];
 
 	if (group->config == NULL || disk_access_of(group->configd)->unreachable.count == 0) {
 		return;
 	}
-	side_view_get(group->configd, &view);
+	partition_view_get(group->configd, &view);
 	for (size_t i = 0; i < view.facts.count; i++) {
 		if ((view.facts.member[view.self].unreachable >> i & 1) != 0) {
 			PROTO_ADD(info->unreachable_host, info->n_unreachable_host,
@@ -123,8 +125,8 @@ void side_describe(const struct group *group, Vx__GroupInfo *info)
 	}
 
 	const Vx__Dm *need =
-		side_excludes(group->configd, group->configd->cluster.self)
-			? side_find_need(&view.facts, view.side, view.self, group->config)
+		partition_excludes(group->configd, group->configd->cluster.self)
+			? partition_find_need(&view.facts, view.partition, view.self, group->config)
 			: NULL;
 
 	if (need != NULL) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which members go on when some cannot reach the exported disks of others. */
-#include "vxconfigd/metadata/placement/side_choice.h"
+#include "vxconfigd/metadata/placement/partition_choice.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -22,7 +22,7 @@ enum {
 	RANK_COUNT
 };
 
-bool side_has_disk(const struct side_facts *facts, uint32_t hosts, const Vx__Dm *dm)
+bool partition_has_disk(const struct partition_facts *facts, uint32_t hosts, const Vx__Dm *dm)
 {
 	for (size_t i = 0; i < facts->count; i++) {
 		if ((hosts >> i & 1) != 0 && strcmp(facts->member[i].name, dm->host) == 0) {
@@ -32,21 +32,23 @@ bool side_has_disk(const struct side_facts *facts, uint32_t hosts, const Vx__Dm 
 	return false;
 }
 
-bool side_keeps_disk(const struct side_facts *facts, struct side side, const Vx__Dm *dm)
+bool partition_keeps_disk(const struct partition_facts *facts, struct partition partition,
+			  const Vx__Dm *dm)
 {
-	return !side_has_disk(facts, side.lost_hosts, dm) &&
+	return !partition_has_disk(facts, partition.lost_hosts, dm) &&
 	       !facts->has_failed(facts->ctx, dm->diskid);
 }
 
-/* Returns NULL if the side cannot change the group (D22). The caller frees the list. */
-static struct availability *side_availability(const struct side_facts *facts, struct side side,
-					      const Vx__Config *config)
+/* Returns NULL if the partition cannot change the group (D22). The caller frees the list. */
+static struct availability *partition_availability(const struct partition_facts *facts,
+						   struct partition partition,
+						   const Vx__Config *config)
 {
 	bool is_missing[VX_DISKS_MAX] = { false };
 	size_t copies = 0, kept = 0;
 
 	for (size_t i = 0; i < config->n_dm; i++) {
-		is_missing[i] = !side_keeps_disk(facts, side, config->dm[i]);
+		is_missing[i] = !partition_keeps_disk(facts, partition, config->dm[i]);
 		copies += config->dm[i]->nconfig != 0;
 		kept += config->dm[i]->nconfig != 0 && !is_missing[i];
 	}
@@ -60,22 +62,24 @@ static bool volume_is_served(const Vx__Vol *vol, const struct availability *avai
 	       availability->condition == VOLUME_READABLE;
 }
 
-static struct side side_without(const struct side_facts *facts, uint32_t lost_hosts, uint32_t hosts)
+static struct partition partition_without(const struct partition_facts *facts, uint32_t lost_hosts,
+					  uint32_t hosts)
 {
-	struct side side = { .lost_hosts = lost_hosts & hosts };
+	struct partition partition = { .lost_hosts = lost_hosts & hosts };
 
 	for (size_t i = 0; i < facts->count; i++) {
-		side.members |=
+		partition.members |=
 			(facts->member[i].unreachable & hosts & ~lost_hosts) == 0 ? 1u << i : 0;
 	}
-	return side;
+	return partition;
 }
 
-static void side_rank(const struct side_facts *facts, struct side side,
-		      const Vx__Config *const *config, size_t config_count, size_t *out_rank)
+static void partition_rank(const struct partition_facts *facts, struct partition partition,
+			   const Vx__Config *const *config, size_t config_count, size_t *out_rank)
 {
-	for (size_t i = 0; side.members != 0 && i < config_count; i++) {
-		struct availability *availability = side_availability(facts, side, config[i]);
+	for (size_t i = 0; partition.members != 0 && i < config_count; i++) {
+		struct availability *availability =
+			partition_availability(facts, partition, config[i]);
 
 		out_rank[RANK_GROUPS] += availability != NULL;
 		for (size_t k = 0; availability != NULL && k < config[i]->n_vol; k++) {
@@ -86,13 +90,13 @@ static void side_rank(const struct side_facts *facts, struct side side,
 		free(availability);
 	}
 	for (size_t i = 0; i < facts->count; i++) {
-		if ((side.members >> i & 1) != 0) {
+		if ((partition.members >> i & 1) != 0) {
 			out_rank[RANK_MEMBERS]++;
 			if (!LIFE_MUTANT(T35_WRITER)) {
 				out_rank[RANK_WAITERS] +=
-					facts->member[i].idle_ms < VX_SIDE_WAITING_MS;
+					facts->member[i].idle_ms < VX_PARTITION_WAITING_MS;
 				out_rank[RANK_WRITERS] +=
-					facts->member[i].idle_ms < VX_SIDE_WRITING_MS;
+					facts->member[i].idle_ms < VX_PARTITION_WRITING_MS;
 			}
 			out_rank[RANK_MASTER] += facts->member[i].is_master;
 		}
@@ -110,8 +114,8 @@ static bool rank_is_better(const size_t *rank, const size_t *other)
 }
 
 /* Returns the members that export a disk of these groups, and that some member cannot reach. */
-static uint32_t hosts_in_question(const struct side_facts *facts, const Vx__Config *const *config,
-				  size_t config_count)
+static uint32_t hosts_in_question(const struct partition_facts *facts,
+				  const Vx__Config *const *config, size_t config_count)
 {
 	uint32_t unreachable = 0, hosts = 0;
 
@@ -119,7 +123,7 @@ static uint32_t hosts_in_question(const struct side_facts *facts, const Vx__Conf
 		unreachable |= facts->member[i].unreachable;
 		for (size_t k = 0; k < config_count; k++) {
 			for_each_disk (dm, config[k]) {
-				hosts |= side_has_disk(facts, 1u << i, dm) ? 1u << i : 0;
+				hosts |= partition_has_disk(facts, 1u << i, dm) ? 1u << i : 0;
 			}
 		}
 	}
@@ -127,35 +131,37 @@ static uint32_t hosts_in_question(const struct side_facts *facts, const Vx__Conf
 }
 
 /* Each member proposes to give up the hosts that it cannot reach. */
-struct side side_choose(const struct side_facts *facts, const Vx__Config *const *config,
-			size_t config_count, struct side before)
+struct partition partition_choose(const struct partition_facts *facts,
+				  const Vx__Config *const *config, size_t config_count,
+				  struct partition before)
 {
 	const uint32_t hosts = hosts_in_question(facts, config, config_count);
 	size_t best_rank[RANK_COUNT] = { 0 };
-	struct side best = { 0 };
+	struct partition best = { 0 };
 
 	for (size_t i = 0; hosts != 0 && i < facts->count + (before.members != 0); i++) {
-		const struct side side = side_without(
+		const struct partition partition = partition_without(
 			facts, i < facts->count ? facts->member[i].unreachable : before.lost_hosts,
 			hosts);
 		size_t rank[RANK_COUNT] = { 0 };
 
-		side_rank(facts, side, config, config_count, rank);
-		rank[RANK_BEFORE] = before.members != 0 && side.lost_hosts == before.lost_hosts &&
+		partition_rank(facts, partition, config, config_count, rank);
+		rank[RANK_BEFORE] = before.members != 0 &&
+				    partition.lost_hosts == before.lost_hosts &&
 				    !LIFE_MUTANT(T35_STAY);
 		if (rank[RANK_GROUPS] > 0 && rank_is_better(rank, best_rank)) {
-			best = side;
+			best = partition;
 			memcpy(best_rank, rank, sizeof(rank));
 		}
 	}
 	return best;
 }
 
-const Vx__Dm *side_find_need(const struct side_facts *facts, struct side side, size_t member,
-			     const Vx__Config *config)
+const Vx__Dm *partition_find_need(const struct partition_facts *facts, struct partition partition,
+				  size_t member, const Vx__Config *config)
 {
-	const uint32_t lacking = facts->member[member].unreachable & ~side.lost_hosts;
-	struct availability *availability = side_availability(facts, side, config);
+	const uint32_t lacking = facts->member[member].unreachable & ~partition.lost_hosts;
+	struct availability *availability = partition_availability(facts, partition, config);
 	const Vx__Dm *need = NULL;
 
 	for (size_t i = 0; availability != NULL && need == NULL && i < config->n_sd; i++) {
@@ -164,7 +170,7 @@ const Vx__Dm *side_find_need(const struct side_facts *facts, struct side side, s
 		const Vx__Vol *vol = plex != NULL ? plex_volume(config, plex) : NULL;
 
 		if (dm != NULL && vol != NULL && plex_is_enabled(plex) &&
-		    side_has_disk(facts, lacking, dm)) {
+		    partition_has_disk(facts, lacking, dm)) {
 			const size_t top =
 				record_index(config, RECORD_VOL, vol->upper_rid ?: vol->rid);
 

@@ -54,7 +54,7 @@ uint32_t coordinators_choose(struct instant *instant)
 }
 
 /* An error may be that of the writer's own paths, and a full cache is waited for only once. */
-static bool handover_is_allowed(const struct instant *instant)
+static bool coordinator_choice_is_allowed(const struct instant *instant)
 {
 	const struct session *session = &instant->session;
 	const struct iod_group *group = iod_group(instant->iod, instant->dgid);
@@ -70,7 +70,7 @@ static bool handover_is_allowed(const struct instant *instant)
 	       (session->passed == 0 || clock_ms() - session->began_ms >= VX_COW_STAY_MS);
 }
 
-bool session_follows_handover(const struct session *session)
+bool session_changes_coordinator(const struct session *session)
 {
 	return session->phase == SESSION_OPENING && session->choice_count > 0 &&
 	       session->passed == 0 && !LIFE_MUTANT(V183_PATH);
@@ -94,13 +94,13 @@ static void choice_set(struct store *head, uint32_t nodeid)
 	head->writers = (struct cow_writers){ 0 };
 }
 
-bool handover_on_request(struct store *head, uint32_t nodeid)
+bool coordinator_choice_on_request(struct store *head, uint32_t nodeid)
 {
 	struct instant *instant = head->instant;
 	const uint32_t member = session_member(instant, nodeid);
 
 	if (!cow_writers_note(&head->writers, member, clock_ms()) ||
-	    member == instant->session.self || !handover_is_allowed(instant)) {
+	    member == instant->session.self || !coordinator_choice_is_allowed(instant)) {
 		return false;
 	}
 	choice_set(head, nodeid);
@@ -142,12 +142,12 @@ static bool family_is_given_away(const struct store *head)
 		~session->self) != 0;
 }
 
-void handover_claim(struct instant *instant)
+void coordinator_choice_claim(struct instant *instant)
 {
 	bool has_claimed = false;
 
 	if (!instant->is_shared || !instant_is_running(instant) || instant->awaits_view ||
-	    !handover_is_allowed(instant) || LIFE_MUTANT(V208_CLAIM)) {
+	    !coordinator_choice_is_allowed(instant) || LIFE_MUTANT(V208_CLAIM)) {
 		return;
 	}
 	const Vx__View *view = cluster_view(instant->iod->cluster);

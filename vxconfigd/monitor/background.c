@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The table of the master's background steps, and the rule for when each is requested. */
-#include "vxconfigd/monitor/steps.h"
+/* The table of the master's background changes, and the rule for when each is requested. */
+#include "vxconfigd/monitor/background.h"
 
 #include "base/mutant.h"
 #include "base/timeouts.h"
@@ -14,19 +14,19 @@
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/request/request_queue.h"
 
-enum step_pace {
+enum background_pace {
 	PACE_SCAN, /* once after each scan */
 	/* After a scan, and again at once while it succeeds. A write that fails causes a new view,
-	 * which a scan follows at once, so a failure is not repeated for VX_STEP_AGAIN_MS. */
+	 * which a scan follows at once, so a failure is not repeated for VX_BACKGROUND_AGAIN_MS. */
 	PACE_CHAIN,
 	/* Once a second. An attempt can suspend a volume, so one that has changed nothing is not
-	 * repeated for VX_STEP_AGAIN_MS. */
+	 * repeated for VX_BACKGROUND_AGAIN_MS. */
 	PACE_TICK,
 };
 
-struct step {
+struct background_change {
 	enum internal_verb verb;
-	enum step_pace pace;
+	enum background_pace pace;
 	bool (*is_due)(const struct group *group);
 	void (*request)(const struct group *group); /* NULL: one request names the whole group. */
 };
@@ -45,7 +45,7 @@ static bool move_is_due(const struct group *group)
 	return source == group->config || group_move_of(source, move) == NULL;
 }
 
-/* V95: the utility takes that step at once, unless it was interrupted. */
+/* V95: the utility takes that change at once, unless it was interrupted. */
 static bool snapshot_is_unfinished(const struct group *group)
 {
 	return snapshot_find_unfinished(group->config) != NULL && !LIFE_MUTANT(V95_FINISH);
@@ -57,7 +57,7 @@ static bool logs_lack_maps(const struct group *group)
 	return maps_are_wanted(group->config);
 }
 
-static const struct step steps[] = {
+static const struct background_change changes[] = {
 	{ INTERNAL_COPIES, PACE_SCAN, copies_keep_is_needed, NULL },
 	{ INTERNAL_GROUP_MOVE, PACE_CHAIN, move_is_due, NULL },
 	{ INTERNAL_FINISH, PACE_SCAN, snapshot_is_unfinished, NULL },
@@ -65,17 +65,17 @@ static const struct step steps[] = {
 	{ INTERNAL_MAPS, PACE_SCAN, logs_lack_maps, NULL },
 };
 
-static void steps_run(struct configd *configd, unsigned int paces);
+static void background_run(struct configd *configd, unsigned int paces);
 
 static void chain_on_time(void *ctx)
 {
-	steps_run(ctx, 1U << PACE_CHAIN);
+	background_run(ctx, 1U << PACE_CHAIN);
 }
 
 static void chain_on_reply(void *ctx, const Vx__Reply *reply)
 {
 	struct configd *configd = ctx;
-	struct step_chain *chain = &configd->monitor_context->chain;
+	struct background_chain *chain = &configd->monitor_context->chain;
 
 	chain->has_progressed |= reply->exit_code == 0;
 	if (--chain->requests > 0) {
@@ -84,36 +84,37 @@ static void chain_on_reply(void *ctx, const Vx__Reply *reply)
 	if (chain->has_progressed) {
 		loop_timer_set(configd->loop, &chain->timer, 0, chain_on_time, configd);
 	} else {
-		chain->again_ms = clock_ms() + VX_STEP_AGAIN_MS;
+		chain->again_ms = clock_ms() + VX_BACKGROUND_AGAIN_MS;
 	}
 	chain->has_progressed = false;
 }
 
-static void step_run(const struct step *step, struct group *group)
+static void change_request(const struct background_change *change, struct group *group)
 {
-	const bool is_paused = step->pace == PACE_TICK && group->config->seq == group->step_seq &&
-			       clock_ms() < group->step_again_ms;
+	const bool is_paused = change->pace == PACE_TICK &&
+			       group->config->seq == group->background_seq &&
+			       clock_ms() < group->background_again_ms;
 
-	if (is_paused || !step->is_due(group)) {
+	if (is_paused || !change->is_due(group)) {
 		return;
 	}
-	if (step->pace == PACE_TICK) {
-		group->step_seq = group->config->seq;
-		group->step_again_ms = clock_ms() + VX_STEP_AGAIN_MS;
+	if (change->pace == PACE_TICK) {
+		group->background_seq = group->config->seq;
+		group->background_again_ms = clock_ms() + VX_BACKGROUND_AGAIN_MS;
 	}
-	if (step->request != NULL) {
-		step->request(group);
-	} else if (step->pace == PACE_CHAIN) {
+	if (change->request != NULL) {
+		change->request(group);
+	} else if (change->pace == PACE_CHAIN) {
 		group->configd->monitor_context->chain.requests++;
-		internal_submit(group, step->verb, chain_on_reply, group->configd);
+		internal_submit(group, change->verb, chain_on_reply, group->configd);
 	} else {
-		internal_for_group(group, step->verb);
+		internal_for_group(group, change->verb);
 	}
 }
 
-static void steps_run(struct configd *configd, unsigned int paces)
+static void background_run(struct configd *configd, unsigned int paces)
 {
-	const struct step_chain *chain = &configd->monitor_context->chain;
+	const struct background_chain *chain = &configd->monitor_context->chain;
 
 	if (!cview_is_master(&configd->cluster)) {
 		return;
@@ -121,24 +122,25 @@ static void steps_run(struct configd *configd, unsigned int paces)
 	if (chain->requests > 0 || clock_ms() < chain->again_ms) {
 		paces &= ~(1U << PACE_CHAIN);
 	}
-	for (const struct step *step = steps; step < steps + VX_COUNT_OF(steps); step++) {
+	for (const struct background_change *change = changes;
+	     change < changes + VX_COUNT_OF(changes); change++) {
 		for (struct group *group = TAILQ_FIRST(&configd->groups);
-		     group != NULL && (paces & 1U << step->pace) != 0;
+		     group != NULL && (paces & 1U << change->pace) != 0;
 		     group = TAILQ_NEXT(group, next)) {
 			if (!group->gone && group->state == GROUP_ENABLED &&
 			    group->config != NULL) {
-				step_run(step, group);
+				change_request(change, group);
 			}
 		}
 	}
 }
 
-void steps_after_scan(struct configd *configd)
+void background_after_scan(struct configd *configd)
 {
-	steps_run(configd, 1U << PACE_SCAN | 1U << PACE_CHAIN | 1U << PACE_TICK);
+	background_run(configd, 1U << PACE_SCAN | 1U << PACE_CHAIN | 1U << PACE_TICK);
 }
 
-void steps_on_tick(struct configd *configd)
+void background_on_tick(struct configd *configd)
 {
-	steps_run(configd, 1U << PACE_TICK);
+	background_run(configd, 1U << PACE_TICK);
 }
