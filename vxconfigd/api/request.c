@@ -6,38 +6,18 @@
 
 #include "base/limits.h"
 
-/* The nodes send these words to each other, and the audit trail records them. */
-static const char *const verbs[] = {
-	[INTERNAL_PLEXERROR] = "plexerror",
-	[INTERNAL_SYNCED] = "synced",
-	[INTERNAL_VERIFIED] = "verified",
-	[INTERNAL_COPIES] = "copies",
-	[INTERNAL_GONE] = "gone",
-	[INTERNAL_SIDE] = "chooseside",
-	[INTERNAL_MARK] = "markdetaches",
-	[INTERNAL_PROOFS] = "recordproofs",
-	[INTERNAL_REATTACH] = "reattach",
-	[INTERNAL_RELOCATE] = "relocate",
-	[INTERNAL_FINISH] = "finishsnapshot",
-	[INTERNAL_FAILING] = "failing",
-	[INTERNAL_UNREADABLE] = "unreadable",
-	[INTERNAL_REWRITTEN] = "rewritten",
-	[INTERNAL_MAPS] = "convertlogs",
-	[INTERNAL_REACHED] = "reached",
-	[INTERNAL_INSTANT] = "instant",
-	[INTERNAL_GROUP_MOVE] = "finishmove",
-	[INTERNAL_RELAYOUT] = "relayout",
-	[INTERNAL_HANDOVER] = "handover",
-	[INTERNAL_BEFORE_CLOSE] = "stopvolumes",
-	[INTERNAL_UNCHANGED] = "keepmirror",
-	[INTERNAL_CLOSE] = "close",
-	[INTERNAL_START] = "startwaiting",
+static const struct {
+	const char *word;
+	unsigned int traits;
+} verbs[] = {
+#define INTERNAL(name, word, planner, purpose, traits) [INTERNAL_##name] = { word, traits },
+#include "vxconfigd/api/internal_verbs.def"
 };
 
 enum internal_verb internal_verb(const Vx__Request *request)
 {
 	for (size_t i = INTERNAL_NONE + 1; i < VX_COUNT_OF(verbs); i++) {
-		if (strcmp(request->verb, verbs[i]) == 0 &&
+		if (strcmp(request->verb, verbs[i].word) == 0 &&
 		    strcmp(request->tool, CONFIGD_NAME) == 0) {
 			return (enum internal_verb)i;
 		}
@@ -47,7 +27,12 @@ enum internal_verb internal_verb(const Vx__Request *request)
 
 const char *internal_verb_name(enum internal_verb verb)
 {
-	return verbs[verb];
+	return verbs[verb].word;
+}
+
+bool request_has_trait(const Vx__Request *request, enum internal_trait trait)
+{
+	return (verbs[internal_verb(request)].traits & trait) != 0;
 }
 
 bool request_is_internal(const Vx__Request *request)

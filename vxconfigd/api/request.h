@@ -9,39 +9,25 @@
 
 #define CONFIGD_NAME "vxconfigd"
 
-/* With the operands, which are numbers. */
 enum internal_verb {
 	INTERNAL_NONE,
-	INTERNAL_PLEXERROR, /* volume, plex: that could not be written (V7) */
-	INTERNAL_SYNCED,    /* volume, the attaches that are complete */
-	INTERNAL_VERIFIED,  /* volume, number of the comparison, differences, 1 if they are repaired */
-	INTERNAL_REACHED,   /* volume, sector, the operations that are complete below it (V120) */
-	INTERNAL_COPIES,    /* the master looks at the disks, and places the copies anew (D23) */
-	INTERNAL_GONE,	    /* what is on disks that no node sees is detached (V58) */
-	INTERNAL_SIDE,	    /* the same for the disks that the chosen side cannot reach (T35) */
-	INTERNAL_FINISH,    /* the last step of a refresh or restore (V95) */
-	INTERNAL_GROUP_MOVE,   /* the next step of a move between groups (T25) */
-	INTERNAL_RELAYOUT,  /* volume: the next step of its relayout (V160) */
-	INTERNAL_MAPS,	    /* logs get change maps (V117) */
-	INTERNAL_FAILING,   /* disk, ailment, 1 if that is over (V97) */
-	INTERNAL_UNREADABLE, /* volume, first sector, length: no plex can read them (V98) */
-	INTERNAL_REWRITTEN, /* the same: they have new data */
-	INTERNAL_HANDOVER,  /* node id: that host is about to leave (T30) */
-	INTERNAL_BEFORE_CLOSE, /* the next transaction closes the group (T31) */
-	INTERNAL_UNCHANGED,	    /* a plex that has left may have missed no write (T34) */
-	INTERNAL_CLOSE,	    /* all members are about to leave (T31) */
-	INTERNAL_START,	    /* volumes that have waited for a host (T32) */
-	/* monitor/ plans these, from what it has found out (V77, V78). */
-	INTERNAL_INSTANT,   /* the fields of a Vx__IodInstant, from vol_rid on */
-	INTERNAL_MARK,
-	INTERNAL_PROOFS,
-	INTERNAL_REATTACH,
-	INTERNAL_RELOCATE,
+#define INTERNAL(name, ...) INTERNAL_##name,
+#include "vxconfigd/api/internal_verbs.def"
+};
+
+enum internal_trait {
+	TRAIT_ALONE = 1 << 0,		  /* It shares no transaction with other requests (T15). */
+	TRAIT_SCANS_FIRST = 1 << 1,	  /* It is planned after a scan of the disks. */
+	TRAIT_NEEDS_DISKS = 1 << 2,	  /* Its planner gets the master's disks, */
+	TRAIT_NEEDS_STALE_DISKS = 1 << 3, /* ... and learns which of them are stale. */
+	TRAIT_ENDS_TASK = 1 << 4,	  /* It must reach the records, but only once (V45). */
 };
 
 /* INTERNAL_NONE: it is no such change. */
 enum internal_verb internal_verb(const Vx__Request *request);
 const char *internal_verb_name(enum internal_verb verb);
+/* Returns false for a typed request. */
+bool request_has_trait(const Vx__Request *request, enum internal_trait trait);
 
 /* Does it make or import a group? */
 bool request_creates(const Vx__Request *request);

@@ -14,21 +14,12 @@
 
 bool share_allows(const Vx__Request *request)
 {
-	if (internal_verb(request) == INTERNAL_HANDOVER || internal_verb(request) == INTERNAL_CLOSE) {
-		return false; /* They write labels. */
-	}
-	if (internal_verb(request) == INTERNAL_BEFORE_CLOSE || internal_verb(request) == INTERNAL_UNCHANGED) {
-		return false; /* Their refusal is no rare event, and would cost the others their turn. */
-	}
-	if (request_flags(request).dry_run || internal_verb(request) == INTERNAL_GROUP_MOVE) {
+	if (request_flags(request).dry_run || request_has_trait(request, TRAIT_ALONE)) {
 		return false;
 	}
 	/* A snapshot freezes file systems and merges logs, which no other change is to wait for or disturb. */
 	if (strcmp(request->tool, "vxsnap") == 0 || strncmp(request->verb, "snap", strlen("snap")) == 0) {
 		return false;
-	}
-	if (request_is_internal(request) && internal_verb(request) == INTERNAL_INSTANT) {
-		return false; /* V136: a write waits for it, and it must not wait for the suspension of another volume. */
 	}
 	return strcmp(request->tool, "vxdg") != 0 && strcmp(request->tool, "vxdisk") != 0; /* they write labels */
 }

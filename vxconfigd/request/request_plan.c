@@ -11,21 +11,13 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/author.h"
-#include "vxconfigd/metadata/volume/detach_policy.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/plan/plan_event.h"
-#include "vxconfigd/plan/plan_guard.h"
-#include "vxconfigd/plan/plan_handover.h"
 #include "vxconfigd/plan/plan_harm.h"
-#include "vxconfigd/plan/disk/plan_replace.h"
-#include "vxconfigd/plan/disk/plan_health.h"
-#include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/ownership.h"
 #include "vxconfigd/request/request_queue.h"
 #include "vxconfigd/group/shelf.h"
-#include "vxconfigd/group/side.h"
 #include "vxconfigd/txn/txn_run.h"
 #include "vxconfigd/request/request_group_move.h"
 #include "vxconfigd/txn/txn_group_move.h"
@@ -101,7 +93,16 @@ static void request_propose_plan(struct request *req, const struct plan *plan)
 	}
 }
 
-static int request_propose_fits(struct request *req)
+void request_propose_change(struct request *req)
+{
+	req->propose = request_propose_new(req, req->plan->kind, req->group->dgid, req->group->name);
+	request_propose_plan(req, req->plan);
+	if (req->plan->kind != VX__TXN_KIND__TXN_IMPORT) {
+		request_propose_base(req, req->group);
+	}
+}
+
+int request_propose_fits(struct request *req)
 {
 	if (vx__propose__get_packed_size(req->propose) > plan_room(req->group->config, request_protocol(req->configd)) - 64) {
 		return message_add(req->reply, req->request->tool, MSG_TOO_LARGE,
@@ -115,7 +116,7 @@ uint32_t request_protocol(const struct configd *configd)
 	return configd->cluster.member ? configd->cluster.view->protocol : VX_PROTOCOL_MAX;
 }
 
-static void request_plan_env(struct request *req, struct plan_env *env)
+void request_plan_env(struct request *req, struct plan_env *env)
 {
 	struct configd *configd = req->configd;
 
@@ -135,8 +136,7 @@ static void request_plan_env(struct request *req, struct plan_env *env)
 	id_make(env->random);
 }
 
-/* What it is planned on; NULL: there is no such group yet. */
-static const Vx__Config *request_base(const struct request *req)
+const Vx__Config *request_base(const struct request *req)
 {
 	return req->base != NULL ? req->base : req->group != NULL ? req->group->config : NULL;
 }
@@ -197,13 +197,8 @@ static int request_plan_now(struct request *req)
 		if (rc != 0) {
 			return rc;
 		}
-		group = req->group;
 	}
-	req->propose = request_propose_new(req, plan->kind, group->dgid, group->name);
-	request_propose_plan(req, plan);
-	if (plan->kind != VX__TXN_KIND__TXN_IMPORT) {
-		request_propose_base(req, group);
-	}
+	request_propose_change(req);
 	if (request_is(req->request, VERB_vxdg_deport)) {
 		rc = ownership_plan_deport(req);
 	}
@@ -253,216 +248,6 @@ static int request_plan_group_move(struct request *req)
 		return rc;
 	}
 	return request_propose_step(req, step);
-}
-
-/* ---- requests of vxconfigd itself ---- */
-
-static int request_plan_healing(struct request *req, enum internal_verb verb, const struct setback *setback,
-				uint64_t operand, struct plan **out_plan)
-{
-	struct plan_env env;
-	Vx__DiskInfo **disk;
-	size_t count = request_disks(req->configd, &disk);
-	int rc;
-
-	request_plan_env(req, &env);
-	env.disk = (const Vx__DiskInfo *const *)disk;
-	env.disk_count = count;
-	env.setback = *setback;
-	rc = verb == INTERNAL_FINISH ? plan_snapshot_finish(request_base(req), &env, out_plan, req->reply) :
-	     verb == INTERNAL_RELAYOUT ? plan_relayout_next(request_base(req), &env, operand, out_plan) :
-	     verb == INTERNAL_HANDOVER ? plan_hand_over(request_base(req), &env,
-							cview_name(&req->configd->cluster, (uint32_t)operand),
-							request_flags(req->request).force, out_plan) :
-	     verb == INTERNAL_BEFORE_CLOSE ?
-		     plan_before_close(request_base(req), &env, request_flags(req->request).force, out_plan) :
-	     verb == INTERNAL_START  ? plan_start_waiting(request_base(req), &env, out_plan) :
-	     verb == INTERNAL_MAPS   ? plan_maps_convert(request_base(req), &env, out_plan) :
-				       req->configd->ops->plan_healing(req->group, verb, request_base(req), &env, out_plan);
-	request_disks_free(disk, count);
-	return rc;
-}
-
-/*
- * V93: only the detach of a plex that has failed may lower the redundancy. Neither that detach nor
- * the end of a copy can wait for a failing disk to recover.
- */
-static unsigned int request_purpose(enum internal_verb verb)
-{
-	if (verb == INTERNAL_PLEXERROR || verb == INTERNAL_GONE || verb == INTERNAL_SIDE || verb == INTERNAL_HANDOVER ||
-	    verb == INTERNAL_START) {
-		return PURPOSE_FEWER_MIRRORS | PURPOSE_FAILING_DISKS;
-	}
-	return verb == INTERNAL_SYNCED ? PURPOSE_FAILING_DISKS : 0;
-}
-
-static struct plan_env request_owners_env(const struct request *req)
-{
-	return request_base(req) == req->group->config ? (struct plan_env){ .owners = req->group->owners } : (struct plan_env){ 0 };
-}
-
-static int request_plan_synced(const struct request *req, const uint64_t *operand, size_t count, struct plan **out_plan)
-{
-	const struct plan_env env = request_owners_env(req);
-
-	return plan_resync_end(request_base(req), &env, operand[0], operand + 1, count > 0 ? count - 1 : 0, out_plan);
-}
-
-static int request_plan_verified(const struct request *req, const uint64_t *operand, struct plan **out_plan)
-{
-	const struct plan_env env = request_owners_env(req);
-	Vx__Scrub scrub = VX__SCRUB__INIT;
-
-	scrub.time_s = clock_wall_ms() / 1000;
-	scrub.places = operand[2];
-	scrub.fixed = operand[3] != 0;
-	scrub.decayed = operand[4];
-	scrub.all_due_s = scrub.time_s + VX_SCRUB_ALL_S;
-	return plan_verify_end(request_base(req), &env, operand[0], operand[1], &scrub, out_plan);
-}
-
-static int request_plan_instant(struct request *req, const uint64_t *operand, struct plan **out_plan)
-{
-	Vx__IodInstant event = VX__IOD_INSTANT__INIT;
-	struct plan_env env;
-	Vx__DiskInfo **disk;
-	size_t count = request_disks(req->configd, &disk);
-	int rc;
-
-	request_plan_env(req, &env);
-	env.disk = (const Vx__DiskInfo *const *)disk;
-	env.disk_count = count;
-	event.vol_rid = operand[0];
-	event.need = (Vx__InstantNeed)operand[1];
-	event.first = operand[2];
-	event.last = operand[3];
-	event.source_rid = operand[4];
-	rc = plan_instant_event(request_base(req), &env, &event, out_plan);
-	request_disks_free(disk, count);
-	return rc;
-}
-
-static int request_plan_own(struct request *req, const struct setback *setback)
-{
-	const Vx__Request *request = req->request;
-	struct group *group = req->group;
-	uint64_t rid[1 + VX_PLEXES_MAX] = { 0 };
-	size_t count = request->n_operand < VX_COUNT_OF(rid) ? request->n_operand : VX_COUNT_OF(rid);
-	enum internal_verb verb = internal_verb(request);
-	struct plan *plan = NULL;
-	int rc = -VX_E_INVAL;
-
-	for (size_t i = 0; i < count; i++) {
-		rid[i] = strtoull(request->operand[i], NULL, 10);
-	}
-	switch (verb) {
-	case INTERNAL_PLEXERROR:
-		req->configd->ops->disk_suspected(req->configd);
-		rc = plan_detach(request_base(req), rid[0], rid[1], &plan);
-		break;
-	case INTERNAL_SYNCED:
-		rc = request_plan_synced(req, rid, count, &plan);
-		break;
-	case INTERNAL_VERIFIED:
-		rc = request_plan_verified(req, rid, &plan);
-		break;
-	case INTERNAL_REACHED:
-		rc = plan_reached(request_base(req), rid[0], rid[1], rid + 2, count > 2 ? count - 2 : 0, &plan);
-		break;
-	case INTERNAL_INSTANT:
-		rc = request_plan_instant(req, rid, &plan);
-		break;
-	case INTERNAL_COPIES:
-		req->configd->ops->disk_suspected(req->configd);
-		if (side_is_in_doubt(group) && !LIFE_MUTANT(T35_COPIES)) {
-			return 0;
-		}
-		rc = plan_copies(request_base(req), disk_is_writable, req->configd->disks, &plan);
-		if (rc == -VX_E_STALE && copy_repair_is_due(group)) {
-			log_notice("dg=%s a configuration copy is out of date, and is written again", group->name);
-			copy_repair_note_attempt(&group->copy_repair, clock_ms());
-			plan = plan_replace_checkpoint(request_base(req));
-			rc = 0;
-		}
-		break;
-	case INTERNAL_GONE:
-		rc = plan_gone(request_base(req), gone_is_trusted, &group->lost, &plan);
-		break;
-	case INTERNAL_SIDE:
-		rc = plan_leave_out(request_base(req), side_keeps, group, &plan);
-		break;
-	case INTERNAL_FAILING:
-		rc = plan_disk_failing_reason(request_base(req), rid[0], rid[1], rid[2] != 0, &plan);
-		break;
-	case INTERNAL_UNREADABLE:
-	case INTERNAL_REWRITTEN:
-		rc = plan_unreadable(request_base(req), rid[0], (struct sector_range){ rid[1], rid[1] + rid[2] },
-				     verb == INTERNAL_UNREADABLE, &plan);
-		break;
-	case INTERNAL_UNCHANGED:
-		rc = plan_keep_unchanged(request_base(req), rid[0], &plan);
-		break;
-	case INTERNAL_CLOSE:
-		rc = plan_close(request_base(req), &plan);
-		break;
-	case INTERNAL_HANDOVER:
-	case INTERNAL_START:
-	case INTERNAL_BEFORE_CLOSE:
-	case INTERNAL_FINISH:
-	case INTERNAL_MAPS:
-	case INTERNAL_MARK:
-	case INTERNAL_PROOFS:
-	case INTERNAL_REATTACH:
-	case INTERNAL_RELOCATE:
-		rc = request_plan_healing(req, verb, setback, rid[0], &plan);
-		break;
-	case INTERNAL_RELAYOUT: /* A second operand says why the step was refused (V160). */
-		rc = count > 1 ? plan_relayout_obstacle(request_base(req), rid[0], request->operand[1], &plan)
-			       : request_plan_healing(req, verb, setback, rid[0], &plan);
-		break;
-	case INTERNAL_GROUP_MOVE:
-	case INTERNAL_NONE:
-		break;
-	}
-	if (rc == -VX_E_MINORITY) { /* D22: the others may do; else it is disabled, and says so */
-		clust_ask_view(req->configd->clust, "most configuration copies of a disk group are not seen any more");
-		return 0;
-	}
-	if (rc == -VX_E_STALE || rc == -VX_E_NOTFOUND) {
-		return 0; /* nothing to do any more */
-	}
-	if (rc != 0) {
-		return message_add(req->reply, request->tool, MSG_STATE_INVALID,
-				   request->command_line, vx_strerror(rc));
-	}
-	req->plan = plan;
-	rc = plan->delta != NULL ? plan_guard_automatic(request_base(req), setback, plan, request_purpose(verb), req->reply) : 0;
-	if (rc != 0) {
-		return rc;
-	}
-	req->propose = request_propose_new(req, plan->kind, group->dgid, group->name);
-	req->propose->closes = verb == INTERNAL_CLOSE;
-	if (verb == INTERNAL_PLEXERROR && detach_policy_asks(request_base(req), rid[1])) {
-		req->propose->lost_plex = rid[1];
-	}
-	request_propose_plan(req, plan);
-	request_propose_base(req, group);
-	return request_propose_fits(req);
-}
-
-static int request_plan_internal(struct request *req)
-{
-	enum internal_verb verb = internal_verb(req->request);
-	struct setback setback = { 0 };
-	int rc;
-
-	if (verb == INTERNAL_REATTACH || verb == INTERNAL_RELOCATE || verb == INTERNAL_FINISH ||
-	    verb == INTERNAL_RELAYOUT || verb == INTERNAL_START) {
-		setback_find(request_base(req), disk_stamp_of, req->configd->disks, &setback);
-	}
-	rc = request_plan_own(req, &setback);
-	setback_free(&setback);
-	return rc;
 }
 
 /* ---- vxdg set activation= ---- */
@@ -644,7 +429,7 @@ void request_plan(struct request *req, void (*done)(struct request *req, int err
 	const Vx__Request *request = req->request;
 	/* the disks may have been initialised on another node a moment ago */
 	bool takes = request_is(request, VERB_vxdg_init) || request_is(request, VERB_vxdg_adddisk);
-	bool looks = takes || request_scans_first(request) || internal_verb(request) == INTERNAL_COPIES ||
+	bool looks = takes || request_scans_first(request) || request_has_trait(request, TRAIT_SCANS_FIRST) ||
 		     request_is_group_move(request);
 
 	if (request_is(request, VERB_vxdg_import)) {

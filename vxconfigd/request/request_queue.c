@@ -106,7 +106,7 @@ static bool request_repeats_report(const struct request *req, const struct reque
 	const enum internal_verb verb = internal_verb(request);
 	const struct request *other;
 
-	if (verb != INTERNAL_SYNCED && verb != INTERNAL_VERIFIED) {
+	if (!request_has_trait(request, TRAIT_ENDS_TASK)) {
 		return false;
 	}
 	TAILQ_FOREACH(other, list, next)

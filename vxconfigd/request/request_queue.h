@@ -105,6 +105,19 @@ int request_plan_after(struct request *req, const Vx__Config *base);
 /* V93: such a request is planned after a scan, because the mirror that stays may have just lost its disk. */
 bool request_takes_mirror(const struct request *req);
 void request_unplan(struct request *req);
+/* Returns the configuration on which it is planned, or NULL if there is no such group yet. */
+const Vx__Config *request_base(const struct request *req);
+/* The result lacks the disks. */
+void request_plan_env(struct request *req, struct plan_env *env);
+/* Makes req->propose from req->plan. */
+void request_propose_change(struct request *req);
+/* Returns an error, which req->reply tells, if req->propose is too large. */
+int request_propose_fits(struct request *req);
+
+/* ---- request_internal.c ---- */
+
+/* Plans a request of vxconfigd itself at once, with the results of request_plan(). */
+int request_plan_internal(struct request *req);
 
 /* ---- request_search.c: V251 ---- */
 
