@@ -46,6 +46,16 @@ wait_for 20 "it is removed" on_a 'vxedit -g data -rf rm snap'
 wait_for 20 "a discard frees space again" discard_frees_space
 check_is "the device has kept its block size" 512 "$(on_a "blockdev --getss $VOL")"
 
+echo "# a snapshot of a volume that stays mounted"
+check "fstrim runs under it" on_a "mkfs.ext4 -qF -b 4096 $VOL; mount $VOL /mnt
+	vxsnap -g data make source=vol/newvol=snap/cachesize=8m/alloc=d2; fstrim --quiet-unsupported /mnt"
+wait_for 20 "it is removed" on_a 'vxedit -g data -rf rm snap'
+wait_for 20 "fstrim works, or vxstatus says that it does not" on_a 'fstrim /mnt || { vxstatus --json || true; } | grep -q volume.discards'
+# Remedy: volume.discards: Unmount it
+check "it is unmounted" on_a 'umount /mnt'
+wait_for 20 "a discard frees space again" discard_frees_space
+wait_for 20 "... and vxstatus no longer warns" on_a 'vxstatus --json | jq -e ".volumes[0].discards_lost == false"'
+
 echo "# a partition"
 check "it is mounted" on_a "echo 2048,32768 | sfdisk -q --no-reread --no-tell-kernel --wipe always $VOL; partx -a $VOL
 	mknod /dev/part b \$(tr : ' ' </sys/dev/block/\$(stat -c %Hr:%Lr $VOL)/*p1/dev); mkfs.ext4 -q /dev/part; mount /dev/part /mnt"

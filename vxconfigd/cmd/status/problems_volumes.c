@@ -348,6 +348,13 @@ void judge_volume(struct judge *judge, const struct json_object *volume)
 		remedy(judge, "See where, and restore it from a backup: vxvol -g %s verify %s",
 		       group, name);
 	}
+	if (fact_flag(volume, "discards_lost")) {
+		problem(judge, WARNING, "volume.discards", volume,
+			"The block device of volume %s/%s has taken no discards here since it had "
+			"a snapshot, so fstrim frees no space.",
+			group, name);
+		remedy(judge, "Unmount it for a few seconds, or move its service to another node.");
+	}
 	if (fact_is(volume, "relayout", "stopped") || fact_is(volume, "relayout", "waiting")) {
 		const char *obstacle = fact_text(volume, "relayout_obstacle");
 

@@ -178,6 +178,7 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 	json_add_bool(volume, "goes_on", false);
 	json_add_number(volume, "unreadable_bytes", 0);
 	json_add_text(volume, "device_error", "");
+	json_add_bool(volume, "discards_lost", false);
 	if (volume_is_undecided(config, vol)) {
 		char names[UNDECIDED_NAMES_SIZE];
 
@@ -532,6 +533,8 @@ static void add_local_state(const struct storage *storage, const Vx__IodReport *
 				      io->gate == VX__GATE__GATE_CLOSED && !info->is_private &&
 					      info->suspended);
 			json_add_bool(storage->volume[index], "goes_on", info->awaits_view);
+			json_add_bool(storage->volume[index], "discards_lost",
+				      info->block_lost_discards);
 			json_add_text(storage->volume[index], "device_error",
 				      volume_awaits_image(config->vol[index]) ? "" : info->trouble);
 		}
