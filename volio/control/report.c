@@ -133,7 +133,8 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 		info->block_driver = report_text(driver.name);
 		info->block_grows_in_use = driver.grows_in_use;
 		info->block_len = iod->front_table[FRONT_block]->length(volume->device[FRONT_block]) / VX_SECTOR;
-		info->block_lost_discards = iod->front_table[FRONT_block]->has_lost_discards(volume->device[FRONT_block]);
+		info->block_lost_discards = iod->front_table[FRONT_block]->has_lost_discards != NULL &&
+					    iod->front_table[FRONT_block]->has_lost_discards(volume->device[FRONT_block]);
 	}
 	info->trouble = report_text(trouble);
 	if (volume->device[FRONT_nbd] != NULL) {
