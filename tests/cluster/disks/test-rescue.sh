@@ -172,7 +172,7 @@ check "a disk is no target" fails_with 'is a disk of vxha' a vxrescue -f copy da
 check "... nor through standard output" fails_with 'is a disk of vxha' a sh -c "vxrescue copy data/mirror - >$DISK/d4"
 truncate -s 4m "$WORK/parted"
 sfdisk -q "$WORK/parted" <<<'start=2048'
-on a dd if=$DISK/d6 of="$WORK/parted" bs=1M seek=1 count=1 conv=notrunc status=none
+on a dd if=$DISK/d4 of="$WORK/parted" bs=1M seek=1 count=1 conv=notrunc status=none
 check "... nor what has one as a partition" fails_with 'has one as a partition' a vxrescue -f copy data/mirror "$WORK/parted"
 check "an image on a file system without direct I/O is read" eval 'rm "$OUT" && on a unshare -m sh -ec "mount -t ramfs none /mnt
 	dd if=$DISK/d1 of=/mnt/d1 bs=1M conv=sparse status=none; vxrescue copy data/mirror $OUT /mnt/d1" && cmp "$OUT" "$WORK/mirror"'
