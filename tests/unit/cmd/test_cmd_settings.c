@@ -8,7 +8,6 @@
 #include "vxconfigd/cmd/backup/backup_layout.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_record.h"
-#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/volume/settings.h"
 
 /* The fields that are no settings. A new field belongs here or into the table. */
@@ -21,24 +20,6 @@ static const char state[] =
 	" written_in verify_options host_wait new_space ";
 
 static struct sample *s;
-
-static void synced(const char *name)
-{
-	const Vx__Vol *vol = sample_vol(s, name);
-	uint64_t attach[VX_PLEXES_MAX];
-	char reason[VX_REASON_MAX];
-	struct plan *plan = NULL;
-	size_t count = 0;
-
-	for_each_plex_of (plex, s->config, vol) {
-		if (plex_is_attaching(plex)) {
-			attach[count++] = plex->attach;
-		}
-	}
-	ck_assert_int_eq(plan_synced(s->config, vol->rid, attach, count, &plan), 0);
-	ck_assert_int_eq(config_apply(s->config, plan->delta, reason), 0);
-	plan_free(plan);
-}
 
 /* v is a mirror of stripes at two sites, and so are its snapshot mirrors v-05 and v-06. */
 static void setup(void)
@@ -63,7 +44,7 @@ static void take(void)
 {
 	sample_do(s, "vxsnap -g data addmir v d5 d6");
 	sample_do(s, "vxsnap -g data addmir v d7 d8");
-	synced("v");
+	sample_synced(s, "v");
 	sample_do(s, "vxsnap -g data make source=v/newvol=snap/nmirror=2");
 }
 
@@ -71,7 +52,7 @@ static void refresh(const char *last_step)
 {
 	s->refreshes = true;
 	sample_do(s, "vxsnap -g data reattach snap source=v");
-	synced("v");
+	sample_synced(s, "v");
 	sample_do(s, last_step);
 }
 
@@ -247,13 +228,10 @@ START_TEST(a_subvolume_gets)
 	set_all("v", "v-01");
 
 	Vx__Vol *before = proto_clone(sample_vol(s, "v"));
-	char reason[VX_REASON_MAX];
 	struct plan *plan = NULL;
 
 	sample_do(s, "vxassist -g data convert v layout=stripe-mirror");
-	ck_assert_int_eq(plan_relayout_next(s->config, &s->env, before->rid, &plan), 0);
-	ck_assert_int_eq(config_apply(s->config, plan->delta, reason), 0);
-	plan_free(plan);
+	sample_apply_planned(s, plan_relayout_next(s->config, &s->env, before->rid, &plan), &plan);
 	check_passed(before, sample_vol(s, "v-L01"), SETTING_SUBVOLUME);
 	proto_free(before);
 }

@@ -52,24 +52,6 @@ static const char *mirrors_of(const char *volume)
 	return hosts_of(volume, PLEX_IS_MIRROR);
 }
 
-static void copies_end(const char *volume)
-{
-	const Vx__Vol *vol = sample_vol(s, volume);
-	uint64_t attach[VX_PLEXES_MAX];
-	char reason[VX_REASON_MAX];
-	struct plan *plan = NULL;
-	size_t count = 0;
-
-	for_each_plex_of (plex, s->config, vol) {
-		if (plex_is_attaching(plex)) {
-			attach[count++] = plex->attach;
-		}
-	}
-	ck_assert_int_eq(plan_synced(s->config, vol->rid, attach, count, &plan), 0);
-	ck_assert_msg(config_apply(s->config, plan->delta, reason) == 0, "%s", reason);
-	plan_free(plan);
-}
-
 static void plex_fails(const Vx__Plex *plex)
 {
 	struct plan *plan = NULL;
@@ -110,7 +92,7 @@ static void make_mirrored_later(void)
 {
 	sample_do(s, "vxassist -g data make v 100m a1");
 	sample_do(s, "vxassist -g data mirror v b1");
-	copies_end("v");
+	sample_synced(s, "v");
 }
 
 static void warns(const char *line, const char *text)
@@ -219,10 +201,10 @@ START_TEST(a_subdisk_moves_in_the_same_order)
 	make_mirrored_later();
 	sample_do(s, "vxassist -g data make fill 500m b2");
 	is_silent("vxevac evac -g data b1");
-	copies_end("v");
+	sample_synced(s, "v");
 	ck_assert_str_eq(space_disks(s, "v-02"), "b2");
 	is_silent("vxassist -g data move v !b1 !b2");
-	copies_end("v");
+	sample_synced(s, "v");
 	ck_assert_str_eq(mirrors_of("v"), "a c");
 	warns("vxassist -g data move v !b1 !b2 !c1 !c2", COMMON "host a");
 }
@@ -258,7 +240,7 @@ START_TEST(hot_relocation_stays_on_the_host_and_never_joins_another_mirror)
 	disk_fails("b1");
 	relocate_from("b1");
 	ck_assert_str_eq(space_disks(s, "v-02"), "b2");
-	copies_end("v");
+	sample_synced(s, "v");
 	sample_do(s, "vxedit -g data set nohotuse=on spare=off c1 c2");
 	disk_fails("b2");
 	relocate_from("b2");
@@ -319,7 +301,7 @@ START_TEST(mirrors_on_one_host_are_not_full_until_the_remedy)
 	is_silent("vxassist -g data growby v 1m");
 	is_silent("vxassist -g data mirror v");
 	ck_assert_int_eq(redundancy_of("v"), REDUNDANCY_UNMIRRORED);
-	copies_end("v");
+	sample_synced(s, "v");
 	ck_assert_int_eq(redundancy_of("v"), REDUNDANCY_FULL);
 	ck_assert_int_eq(sample_plan(s, "vxassist -g data remove mirror v !b1"), 0);
 	ck_assert_ptr_nonnull(strstr(s->last_line, COMMON "host a"));
@@ -333,9 +315,9 @@ START_TEST(the_remedy_also_replaces_a_mirror_that_spans_the_hosts)
 	only_two_hosts();
 	sample_do(s, "vxassist -g data make v 100m layout=stripe,nomirror ncol=2 a1 b1");
 	warns("vxassist -g data mirror v layout=concat a2", COMMON "host a");
-	copies_end("v");
+	sample_synced(s, "v");
 	is_silent("vxassist -g data mirror v layout=concat");
-	copies_end("v");
+	sample_synced(s, "v");
 	is_silent("vxassist -g data remove mirror v");
 	ck_assert_str_eq(mirrors_of("v"), "a b");
 }

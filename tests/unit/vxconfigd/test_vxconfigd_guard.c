@@ -11,24 +11,6 @@
 
 static struct sample *s;
 
-/* Ends all attaches of volume v, as vxiod would report it. */
-static void synced(void)
-{
-	uint64_t attach[VX_PLEXES_MAX];
-	char reason[VX_REASON_MAX];
-	struct plan *plan = NULL;
-	size_t count = 0;
-
-	for (size_t i = 0; i < s->config->n_plex; i++) {
-		if (plex_is_attaching(s->config->plex[i])) {
-			attach[count++] = s->config->plex[i]->attach;
-		}
-	}
-	ck_assert_int_eq(plan_synced(s->config, sample_vol(s, "v")->rid, attach, count, &plan), 0);
-	ck_assert_int_eq(config_apply(s->config, plan->delta, reason), 0);
-	plan_free(plan);
-}
-
 /* v has the plex v-01 on d1. */
 static void setup(void)
 {
@@ -45,7 +27,7 @@ static void teardown(void)
 static void add_mirror(const char *line)
 {
 	sample_do(s, line);
-	synced();
+	sample_synced(s, "v");
 }
 
 static void take_snapshot(void)
@@ -234,7 +216,7 @@ static void finish(void)
 	struct plan *plan = NULL;
 
 	ck_assert_ptr_null(snapshot_find_unfinished(s->config));
-	synced();
+	sample_synced(s, "v");
 	sample_apply_planned(s, plan_snapshot_finish(s->config, &s->env, &plan, reply), &plan);
 	ck_assert_ptr_null(snapshot_find_unfinished(s->config));
 	proto_free(reply);

@@ -12,26 +12,6 @@
 
 static struct sample *s;
 
-/* Ends all attaches of the volume, as vxiod would report it. */
-static void synced(const char *name)
-{
-	const Vx__Vol *vol = sample_vol(s, name);
-	uint64_t attach[VX_PLEXES_MAX];
-	char reason[VX_REASON_MAX];
-	struct plan *plan = NULL;
-	size_t count = 0;
-
-	for (size_t i = 0; i < s->config->n_plex; i++) {
-		if (s->config->plex[i]->vol_rid == vol->rid &&
-		    plex_is_attaching(s->config->plex[i])) {
-			attach[count++] = s->config->plex[i]->attach;
-		}
-	}
-	ck_assert_int_eq(plan_synced(s->config, vol->rid, attach, count, &plan), 0);
-	ck_assert_int_eq(config_apply(s->config, plan->delta, reason), 0);
-	plan_free(plan);
-}
-
 /* v has the plexes v-01 and v-02, the log v-03, and the snapshot mirror v-04. */
 static void setup(void)
 {
@@ -39,7 +19,7 @@ static void setup(void)
 	sample_do(s, "vxdg -s init data d1=dev0 d2=dev1 d3=dev2 d4=dev3 d5=dev4");
 	sample_do(s, "vxassist -g data make v 10m layout=mirror nlog=1 init=active");
 	sample_do(s, "vxassist -g data snapstart v");
-	synced("v");
+	sample_synced(s, "v");
 }
 
 static void teardown(void)
@@ -99,7 +79,7 @@ START_LOOP_TEST(one_transaction_splits_all_origins, 0, 2)
 	sample_do(s, "vxassist -g data make w 10m");
 	sample_do(s, "vxsnap -g data addmir w");
 	sample_refuse(s, command[_i], MSG_SNAP_NOT_READY, "snapwait w");
-	synced("w");
+	sample_synced(s, "w");
 
 	Vx__IodSuspend suspend = suspension_of(command[_i]);
 
@@ -119,7 +99,7 @@ START_TEST(a_refresh_keeps_the_settings)
 	sample_do(s, "vxvol -g data set exclusive=on snap");
 	s->refreshes = true;
 	sample_do(s, "vxsnap -g data reattach snap source=v");
-	synced("v");
+	sample_synced(s, "v");
 	sample_do(s, "vxsnap -g data make source=v/newvol=snap/plex=v-04");
 
 	const Vx__Vol *vol = sample_vol(s, "snap");
@@ -141,7 +121,7 @@ START_TEST(a_snapback_copies_the_changes)
 	sample_do(s, "vxassist -g data snapback snap");
 	ck_assert(plan_merges() && lacks_only_changes("v-04"));
 	ck_assert(config_vol(s->config, "snap") == NULL && sample_plex(s, "v-04")->snapshot);
-	synced("v");
+	sample_synced(s, "v");
 	ck_assert_uint_eq(sample_vol(s, "v")->since, 0);
 }
 END_TEST
@@ -207,7 +187,7 @@ START_LOOP_TEST(a_restore_copies_from_the_snapshot, 0, 2)
 	take();
 	sample_do(s, "vxsnap -g data addmir v");
 	sample_refuse(s, "vxsnap -g data restore v source=snap", MSG_RESIZE_ATTACH, "v");
-	synced("v");
+	sample_synced(s, "v");
 	sample_do(s, "vxassist -g data snapshot v other");
 
 	Vx__IodSuspend suspend =

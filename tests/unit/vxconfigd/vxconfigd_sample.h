@@ -22,6 +22,7 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/record/touched.h"
 #include "vxconfigd/metadata/volume/new_space.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
 
 #define SAMPLE_DISKS_MAX 300
 #define SAMPLE_PUB_LEN 2097152 /* 1 GiB */
@@ -346,6 +347,25 @@ static inline void sample_apply_planned(struct sample *s, int error, struct plan
 	ck_assert_int_eq(error, 0);
 	sample_apply(s, *plan);
 	plan_free(*plan);
+}
+
+/* Ends all attaches of the volume, as vxiod would report it. */
+static inline void sample_synced(struct sample *s, const char *name)
+{
+	const Vx__Vol *vol = sample_vol(s, name);
+	uint64_t attach[VX_PLEXES_MAX];
+	char reason[VX_REASON_MAX];
+	struct plan *plan = NULL;
+	size_t count = 0;
+
+	for_each_plex_of (plex, s->config, vol) {
+		if (plex_is_attaching(plex)) {
+			attach[count++] = plex->attach;
+		}
+	}
+	ck_assert_int_eq(plan_synced(s->config, vol->rid, attach, count, &plan), 0);
+	ck_assert_msg(config_apply(s->config, plan->delta, reason) == 0, "%s", reason);
+	plan_free(plan);
 }
 
 /* Makes the plan store its new logs short and without change maps. */
