@@ -332,7 +332,7 @@
 	X(T36_IMPORT, "a withdrawn import changes nothing while it is planned") \
 	X(T36_DISK, "a withdrawn command writes to no further disk") \
 	X(T35_HOLD, "a node that cannot reach a host has none of its plexes detached") \
-	X(T35_COPIES, "a master that may be on the losing partition moves no configuration copy") \
+	X(T35_COPIES, "a master that may be in the losing partition moves no configuration copy") \
 	X(T35_MASTER, "the master's role moves to the winning partition") \
 	X(T35_WRITER, "of two equal partitions the one with the writing applications wins") \
 	X(T35_STAY, "a partition that was chosen stays, whoever writes") \
@@ -346,7 +346,7 @@
 	X(V203_OPEN, "nobody opens a volume whose restore is unfinished") \
 	X(V204_YIELD, "a backup does not hold up a deport") \
 	X(V205_OTHER, "another volume of the same name displaces no backup") \
-	X(V201_WINNER, "it does not fail on the winning partition for a volume that has stayed on the other") \
+	X(V201_WINNER, "it does not fail in the winning partition for a volume that has stayed in the other") \
 	X(V191_DURABLE, "a write is durable if all plexes are on other hosts") \
 	X(V191_REMOVAL, "a volume on local disks is flushed before it gives up a mirror") \
 	X(V191_REATTACH, "a flush reports lost writes even after the node's own plex is attached again") \

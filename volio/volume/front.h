@@ -86,7 +86,7 @@ struct front_ops {
 	dev_t (*device_number)(const void *device);
 	/* The length in bytes that a block device shows, which may lag behind its volume's. NULL for the others. */
 	uint64_t (*length)(const void *device);
-	/* V131: the kernel keeps the discards of a block device off after a snapshot. NULL for the others. May be NULL. */
+	/* V131: the kernel keeps the discards of a block device off after a snapshot. May be NULL. */
 	bool (*has_lost_discards)(const void *device);
 	/* What makes the devices, for people. May be NULL. */
 	struct front_driver (*driver)(const void *front);

@@ -10,7 +10,7 @@ const struct volume_setting volume_settings[] = {
 	{ "usetype", KEPT | SETTING_SNAPSHOT | SETTING_SUBVOLUME | SETTING_MAKE },
 	{ "comment", KEPT | SETTING_MAKE },
 	{ "tag", KEPT },
-	/* Who may use it. */
+	/* These control the access to it. */
 	{ "user", KEPT | SETTING_SNAPSHOT | SETTING_MAKE },
 	{ "group", KEPT | SETTING_SNAPSHOT | SETTING_MAKE },
 	{ "mode", KEPT | SETTING_SNAPSHOT | SETTING_MAKE },
