@@ -70,7 +70,7 @@ void settings_parameters(const xmlNode *cib, const xmlNode *primitive, struct js
 		(void)value;
 		/* A group or a clone may have parameters for its other members. */
 		if (!text_list_has(COMMON_PARAMETERS, name) &&
-		    resource_parameter(cib, primitive, name)[0] != '\0') {
+		    resource_pair(cib, primitive, "instance_attributes", name)[0] != '\0') {
 			fact_add_word(item, "unknown", name);
 		}
 	}

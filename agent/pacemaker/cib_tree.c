@@ -66,12 +66,28 @@ const xmlNode *element_find(const xmlNode *root, const char *name, const char *i
 	return element;
 }
 
+/* An element may stand for another one of its kind. */
+static const xmlNode *element_resolve(const xmlNode *element)
+{
+	const char *id = element_value(element, "id-ref");
+	const xmlNode *root = xmlDocGetRootElement(element->doc);
+
+	return (id[0] != '\0' ? element_find(root, (const char *)element->name, id) : NULL)
+		       ?: element;
+}
+
+/* A reference to a pair may give it another name. */
+static const char *pair_name(const xmlNode *pair)
+{
+	return element_value(element_has(pair, "name", "") ? element_resolve(pair) : pair, "name");
+}
+
 const char *set_pair(const xmlNode *set, const char *name)
 {
-	for (const xmlNode *pair = set != NULL ? set->children : NULL; pair != NULL;
-	     pair = pair->next) {
-		if (element_is(pair, "nvpair") && element_has(pair, "name", name)) {
-			return element_value(pair, "value");
+	for (const xmlNode *pair = set != NULL ? element_resolve(set)->children : NULL;
+	     pair != NULL; pair = pair->next) {
+		if (element_is(pair, "nvpair") && strcmp(pair_name(pair), name) == 0) {
+			return element_value(element_resolve(pair), "value");
 		}
 	}
 	return NULL;
@@ -98,40 +114,32 @@ const xmlNode *resource_template(const xmlNode *root, const xmlNode *resource)
 const char *resource_pair(const xmlNode *root, const xmlNode *resource, const char *set_name,
 			  const char *name)
 {
-	const char *own = element_pair(resource, set_name, name);
-
-	return own ?: element_pair(resource_template(root, resource), set_name, name) ?: "";
+	return element_pair(resource, set_name, name)
+		       ?: element_pair(resource_template(root, resource), set_name, name) ?: "";
 }
 
 const char *resource_parameter(const xmlNode *root, const xmlNode *resource, const char *name)
 {
-	return resource_pair(root, resource, "instance_attributes", name);
+	const char *value = resource_pair(root, resource, "instance_attributes", name);
+
+	for (const xmlNode *at = resource; value[0] == '\0' && at != resource_top(resource);
+	     at = at->parent) {
+		value = element_pair(at->parent, "instance_attributes", name) ?: "";
+	}
+	return value;
 }
 
-/* An element may stand for another one of its kind. */
-static const xmlNode *element_resolve(const xmlNode *root, const xmlNode *element)
-{
-	const char *id = element_value(element, "id-ref");
-
-	return (id[0] != '\0' ? element_find(root, (const char *)element->name, id) : NULL)
-		       ?: element;
-}
-
-static void parameters_add(const xmlNode *root, const xmlNode *owner, struct json_object *values)
+static void parameters_add(const xmlNode *owner, struct json_object *values)
 {
 	for (const xmlNode *child = owner->children; child != NULL; child = child->next) {
-		const xmlNode *set = element_is(child, "instance_attributes")
-					     ? element_resolve(root, child)
-					     : NULL;
+		const xmlNode *set =
+			element_is(child, "instance_attributes") ? element_resolve(child) : NULL;
 
-		FOR_EACH_ELEMENT(own, set, "nvpair")
+		FOR_EACH_ELEMENT(pair, set, "nvpair")
 		{
-			const xmlNode *pair = element_resolve(root, own);
-			const char *name =
-				element_value(element_has(own, "name", "") ? pair : own, "name");
-
-			if (fact_get(values, name) == NULL) {
-				fact_set_text(values, name, "%s", element_value(pair, "value"));
+			if (fact_get(values, pair_name(pair)) == NULL) {
+				fact_set_text(values, pair_name(pair), "%s",
+					      element_value(element_resolve(pair), "value"));
 			}
 		}
 	}
@@ -141,10 +149,10 @@ struct json_object *resource_parameters(const xmlNode *root, const xmlNode *reso
 {
 	struct json_object *values = facts_new();
 
-	parameters_add(root, resource, values);
-	parameters_add(root, resource_template(root, resource), values);
+	parameters_add(resource, values);
+	parameters_add(resource_template(root, resource), values);
 	for (const xmlNode *at = resource; at != resource_top(resource); at = at->parent) {
-		parameters_add(root, at->parent, values);
+		parameters_add(at->parent, values);
 	}
 	return values;
 }

@@ -30,16 +30,17 @@ const xmlNode *element_find(const xmlNode *root, const char *name, const char *i
 	     (at) = element_next(root, at, name))
 /* NOLINTEND(bugprone-macro-parentheses) */
 
-/* Returns the value of the name in a set of pairs, or NULL. set may be NULL. */
+/* Returns the value of the name in a set of pairs, or NULL. set may be NULL. Follows id-ref. */
 const char *set_pair(const xmlNode *set, const char *name);
 /* The same in the first of the element's own sets that has the name; set_name NULL: of any kind. */
 const char *element_pair(const xmlNode *element, const char *set_name, const char *name);
 
 /* Returns the element that has the class and the type: the template, or the resource itself. */
 const xmlNode *resource_template(const xmlNode *root, const xmlNode *resource);
-/* Both return "" if neither the resource nor its template has the name. */
+/* Returns "" if neither the resource nor its template has the name. */
 const char *resource_pair(const xmlNode *root, const xmlNode *resource, const char *set_name,
 			  const char *name);
+/* The same for a parameter, which may also come from the group or the clone. */
 const char *resource_parameter(const xmlNode *root, const xmlNode *resource, const char *name);
 
 struct json_object;

@@ -24,6 +24,10 @@
 #define FABRIC DEVICE("switch", "fence_brocade", "")
 #define AZURE(value) \
 	DEVICE("azure", "fence_azure_arm", PAIR("instance_attributes", "network-fencing", value))
+#define NAMED \
+	"<template id='other'><instance_attributes id='s'>" \
+	"<nvpair id='p' name='devices' value='/x'/></instance_attributes><meta_attributes id='m'>" \
+	"<nvpair name='provides' value='unfencing'/></meta_attributes></template>"
 #define ALL "target-pattern='.*'"
 
 static const struct {
@@ -39,6 +43,13 @@ static const struct {
 	{ "<template id='t' type='fence_mpath'>" DISKS("/x") "</template>"
 							     "<primitive id='p' template='t'/>",
 	  "", "p: /x;" },
+	{ "<group>" DEVICE("scsi", "fence_scsi", "") DISKS("/x") "</group>", "", "scsi: /x;" },
+	{ DEVICE("scsi", "fence_scsi", "<instance_attributes id-ref='s'/>") NAMED, "",
+	  "scsi: /x;" },
+	{ DEVICE("scsi", "fence_scsi",
+		 "<instance_attributes><nvpair id-ref='p'/></instance_attributes>") NAMED,
+	  "", "scsi: /x;" },
+	{ DEVICE("own", "fence_own", "<meta_attributes id-ref='m'/>") NAMED, "", "own:;" },
 	{ POWER SCSI, LEVEL(ALL, "power") LEVEL(ALL, "scsi"), "scsi: /x /y;" },
 	{ POWER SCSI, LEVEL(ALL, "scsi,power"), "" },
 	{ POWER SCSI, LEVEL("target='a'", "scsi,power"), "scsi: /x /y;" },
