@@ -79,16 +79,24 @@
 
     # A node with exported disks stops only when no resync reads from them.
     - name: Give the stop of vxha the time of a resync
-      vxha.cluster.resource:
-        id: vxclust-clone
-        kind: clone
-        members:
-          - id: vxclust
-            agent: ocf:vxha:vxclust
-            stop_timeout_s: "{{ vxha_stop_timeout_s }}"
       when:
         - vxha_manage_resources | bool
         - vxha_group_results.results | selectattr("fss", "defined") | selectattr("fss") | list | length > 0
+      block:
+        - name: Raise the time-out of that stop
+          vxha.cluster.resource:
+            id: vxclust-clone
+            kind: clone
+            members:
+              - id: vxclust
+                agent: ocf:vxha:vxclust
+                stop_timeout_s: "{{ vxha_stop_timeout_s }}"
+
+        - name: Let Pacemaker wait for it when it stops itself
+          vxha.cluster.properties:
+            properties:
+              shutdown-escalation: "{{ vxha_stop_timeout_s | int + 300 }}s"
+          when: "'shutdown-escalation' not in vxha_cluster_properties"
 
     - name: Let Pacemaker activate them
       vxha.cluster.resource:
