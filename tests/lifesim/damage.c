@@ -16,6 +16,11 @@ static bool disk_is_sound(const struct san_disk *disk)
 	return disk_is_writable(disk) && disk->bad_offset == 0;
 }
 
+bool damage_spares_plex(const Vx__Config *config, const Vx__Plex *plex)
+{
+	return plex_is_on(config, plex, disk_is_sound);
+}
+
 bool damage_spares_disks(const Vx__Config *config, const Vx__Vol *vol)
 {
 	for (size_t i = 0; i < config->n_plex; i++) {

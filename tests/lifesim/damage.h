@@ -5,6 +5,8 @@
 
 #include "tests/lifesim/model.h"
 
+/* Returns true if the plex lies on no damaged disk. */
+bool damage_spares_plex(const Vx__Config *config, const Vx__Plex *plex);
 /* Returns true if no plex of the volume lies on a damaged disk. */
 bool damage_spares_disks(const Vx__Config *config, const Vx__Vol *vol);
 /* Returns true if each block has a sound copy, and one up-to-date plex takes writes. */

@@ -160,6 +160,16 @@ static bool obstacle_names(const char *obstacle, const char *name)
 	return text_list_has(obstacle, name) || strstr(obstacle, before_remedy) != NULL;
 }
 
+static bool volume_has_aborted_sync(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for_each_part (part, config, vol) {
+		if (volume_needs_sync(part)) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* Returns true if the records confirm the obstacle that the relayout names. */
 static bool obstacle_exists(const Vx__Config *config, const Vx__Vol *vol)
 {
@@ -177,6 +187,8 @@ static bool obstacle_exists(const Vx__Config *config, const Vx__Vol *vol)
 			plex->kstate != VX__KSTATE__KS_ENABLED ||
 			(!plex->is_log && plex_role(plex) != PLEX_IS_MIRROR) ||
 			plex->unreadable[0] != '\0' ||
+			(strstr(obstacle, "cannot access") != NULL &&
+			 !damage_spares_plex(config, plex)) ||
 			(strstr(obstacle, "share a disk") != NULL &&
 			 plex_shares_disk(config, vol, plex)) ||
 			(strstr(obstacle, "another length") != NULL && plex->vol_rid != 0 &&
@@ -193,6 +205,9 @@ static bool obstacle_exists(const Vx__Config *config, const Vx__Vol *vol)
 		    volume_mirror_count(config, config_subvolume(config, vol, 0))) {
 			return true;
 		}
+	}
+	if (strstr(obstacle, "may differ") != NULL) { /* Their resync was aborted. */
+		return volume_has_aborted_sync(config, vol);
 	}
 	return strstr(obstacle, "needs two mirrors") != NULL &&
 	       volume_mirror_count(config, vol) < 2;
