@@ -580,6 +580,7 @@
 	X(V230_LATE, "a second mount stays unable to write when the first has ended") \
 	X(V230_JOIN, "a joining node learns who holds a volume") \
 	X(V231_WRITES, "a write to the file fails while another node has the volume mounted") \
+	X(V231_READER, "a read-only mount that was there beside the holder cannot become writable") \
 	X(V232_WAIT, "a mount waits until the unmount on another node has ended") \
 	X(V232_LOSS, "the device is writable before the fencing of its holder has ended") \
 	X(V232_ASK, "an open finds the device writable if the holder has just unmounted it") \

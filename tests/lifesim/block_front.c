@@ -23,6 +23,7 @@ struct device {
 	struct open_entry *entry;
 	bool is_read_only, is_changing, is_dirty, has_lost_page;
 	bool is_listed, is_mounted; /* A file system outlives its entry in the mount table. */
+	bool has_reader;	    /* a read-only mount */
 	bool open_waits;
 	/* the transfer under way */
 	struct lane_call call;
@@ -166,6 +167,7 @@ static void block_notice(void *ctx)
 	const struct device *device = ctx;
 	const bool is_ending = device->is_mounted && !device->volume->conf->exclusive;
 
+	holder_set_reader(device->volume, device->has_reader);
 	holder_set_found(device->volume,
 			 device->is_listed ? VX__USE_KIND__USE_HELD
 			 : is_ending	   ? VX__USE_KIND__USE_ENDING
@@ -297,6 +299,7 @@ void block_play_open(const struct step *step)
 static void mount_on_written(struct device *device, int error)
 {
 	device->is_listed = device->is_mounted = error == 0;
+	device->has_reader &= error != 0;
 	world_later(device->lag_us + MS, device->vxiod, block_notice, device);
 	transfer_end(device, error);
 }
@@ -327,6 +330,14 @@ void block_play_mount(const struct step *step)
 	step_run(step, mount_begin);
 }
 
+void block_play_mount_read_only(const struct step *step)
+{
+	struct device *device = step_device(step);
+
+	device->has_reader = true;
+	world_later(step->lag_us + MS, device->vxiod, block_notice, device);
+}
+
 static void unmount_end(void *ctx)
 {
 	struct device *device = ctx;
@@ -339,7 +350,7 @@ void block_play_unmount(const struct step *step)
 {
 	struct device *device = step_device(step);
 
-	device->is_listed = false;
+	device->is_listed = device->has_reader = false;
 	device->lag_us = step->lag_us;
 	world_later(step->lag_us + MS, device->vxiod, block_notice, device);
 	world_later(step->for_us != FOREVER ? step->for_us : 0, device->vxiod, unmount_end, device);

@@ -86,6 +86,7 @@ struct block_device {
 	bool is_protected;  /* V231: it was made read-only, */
 	bool is_new;	    /* ... unless it has been attached again since */
 	bool nodes_failed;  /* nodes says what was tried, not what is there */
+	bool nodes_touched; /* Another program may have removed the public one. */
 	struct block_geometry geometry; /* that it shows */
 	struct block_geometry next_geometry;
 	struct block_nodes nodes; /* its device is the number, also after a detach; 0: none */

@@ -55,6 +55,12 @@ static bool device_is_shared(const struct block_device *device)
 	       !volume_is_leaving(device->volume) && device->nodes.device != 0;
 }
 
+static bool user_is_hidden(const struct volume *volume)
+{
+	return volume->holder.found != VX__USE_KIND__USE_NONE &&
+	       strcmp(volume->holder.who, BLOCK_USER_HIDDEN) == 0;
+}
+
 static struct block_device *device_find(const struct block_front *front, dev_t number)
 {
 	struct block_device *device = LIST_FIRST(&front->devices);
@@ -149,15 +155,15 @@ static void search_run(struct worker_job *job)
 /* Other nodes may use other partitions. */
 static bool file_system_takes_volume(const struct file_system *fs)
 {
-	return !fs->is_read_only && fs->start_sectors == 0 &&
-	       !file_system_is_for_clusters(fs->type);
+	return fs->start_sectors == 0 && !file_system_is_for_clusters(fs->type);
 }
 
 static void device_take_mount(struct block_device *device, const struct file_system *fs)
 {
 	struct volume *volume = device->volume;
-	const bool is_sole = volume->conf->exclusive ? block_lease_is_held(volume)
-						     : file_system_takes_volume(fs);
+	const bool is_sole = volume->conf->exclusive
+				     ? block_lease_is_held(volume)
+				     : file_system_takes_volume(fs) && !fs->is_read_only;
 	char who[USERS_WHO_MAX];
 
 	snprintf(who, sizeof(who), "mounted at %.100s", fs->point);
@@ -193,6 +199,8 @@ static void device_take(struct block_device *device, const struct subject *subje
 	if (has_mounts) {
 		device->use.is_mounted = subject->fs != NULL;
 		device->use.is_mounted_here = subject->fs != NULL && subject->fs->is_here;
+		holder_set_reader(volume, subject->fs != NULL && subject->fs->is_read_only &&
+						  file_system_takes_volume(subject->fs));
 	}
 	device->use.pid = subject->user != NULL ? subject->user->pid : 0;
 	if (subject->fs != NULL) {
@@ -201,8 +209,12 @@ static void device_take(struct block_device *device, const struct subject *subje
 		   block_lease_is_held(volume)) {
 		device_take_user(device, subject);
 	} else if (volume->conf->exclusive) {
+		/* A search has not looked for a hidden user that was found after it began. */
+		const bool has_looked =
+			subject->user != NULL && (subject->was_hidden || !user_is_hidden(volume));
+
 		device->use.is_stirred |= was_mounted; /* A process may have it open too. */
-		if ((subject->user != NULL || was_mounted) && !block_lease_is_asking(volume)) {
+		if ((has_looked || was_mounted) && !block_lease_is_asking(volume)) {
 			holder_set_found(volume, VX__USE_KIND__USE_NONE, "");
 		}
 		if (was_mounted) {
@@ -285,8 +297,7 @@ static void search_add(struct use_search *search, struct block_device *device, b
 	struct subject subject = {
 		.device = device->nodes.device,
 		.needs_user = is_due && volume->conf->exclusive && !device->use.is_mounted,
-		.was_hidden = volume->holder.found != VX__USE_KIND__USE_NONE &&
-			      strcmp(volume->holder.who, BLOCK_USER_HIDDEN) == 0,
+		.was_hidden = user_is_hidden(volume),
 		.pid = device->use.pid,
 	};
 

@@ -27,6 +27,8 @@ void block_watcher_read(const struct block_watcher *watcher)
 			watcher->report(watcher->ctx, event.wd, BLOCK_WRITTEN);
 		} else if ((event.mask & IN_CLOSE_NOWRITE) != 0) {
 			watcher->report(watcher->ctx, event.wd, BLOCK_CLOSED);
+		} else if ((event.mask & (IN_ATTRIB | IN_MOVE_SELF)) != 0) {
+			watcher->report(watcher->ctx, event.wd, BLOCK_TOUCHED);
 		}
 	}
 }
@@ -63,9 +65,10 @@ void block_watcher_stop(struct block_watcher *watcher)
 
 int block_watcher_add(const struct block_watcher *watcher, const char *path)
 {
-	return watcher->fd >= 0
-		       ? inotify_add_watch(watcher->fd, path, IN_OPEN | IN_CLOSE | IN_DONT_FOLLOW)
-		       : -1;
+	/* IN_ATTRIB reports an unlink at once. IN_DELETE_SELF would wait for the last close. */
+	const uint32_t mask = IN_OPEN | IN_CLOSE | IN_ATTRIB | IN_MOVE_SELF | IN_DONT_FOLLOW;
+
+	return watcher->fd >= 0 ? inotify_add_watch(watcher->fd, path, mask) : -1;
 }
 
 bool block_kernel_node(dev_t device, char *out_path)

@@ -12,7 +12,7 @@
 
 #include "base/loop.h"
 
-enum block_event { BLOCK_OPENED, BLOCK_CLOSED, BLOCK_WRITTEN };
+enum block_event { BLOCK_OPENED, BLOCK_CLOSED, BLOCK_WRITTEN, BLOCK_TOUCHED };
 
 struct block_watcher {
 	struct loop *loop;
@@ -21,7 +21,8 @@ struct block_watcher {
 	void *ctx;
 };
 
-/* BLOCK_WRITTEN is the close of a node that was open for writing. */
+/* BLOCK_WRITTEN is the close of a node that was open for writing. BLOCK_TOUCHED may be its removal.
+ */
 void block_watcher_start(struct block_watcher *watcher, struct loop *loop,
 			 void (*report)(void *ctx, int watch, enum block_event event), void *ctx);
 void block_watcher_stop(struct block_watcher *watcher);

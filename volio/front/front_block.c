@@ -331,9 +331,10 @@ static bool block_update_nodes(struct block_device *device, bool shown)
 
 	nodes->set_permissions = shown && (device->nodes_failed ||
 		!device_permissions_are_same(&nodes->permissions, &device->volume->permissions.current));
-	if (!nodes->set_permissions && nodes->wanted == shown) {
+	if (!nodes->set_permissions && nodes->wanted == shown && !device->nodes_touched) {
 		return false;
 	}
+	device->nodes_touched = false;
 	nodes->wanted = shown;
 	if (shown) {
 		nodes->permissions = device->volume->permissions.current;
@@ -504,6 +505,7 @@ static void block_remove(void *state, void *what, void (*done)(void *ctx), void 
 	device->front->going++;
 	device->volume = NULL;
 	holder_set_found(volume, VX__USE_KIND__USE_NONE, "");
+	holder_set_reader(volume, false);
 	holder_set_protected(volume, false);
 	device->done = done;
 	device->ctx = ctx;
@@ -608,6 +610,11 @@ static void block_on_event(void *ctx, int watch, enum block_event event)
 			block_uevent_change(device->nodes.device);
 		}
 		if (device->volume == NULL || (!own_node && device->kernel_watch != watch)) {
+			continue;
+		}
+		if (event == BLOCK_TOUCHED) {
+			device->nodes_touched |= own_node;
+			block_next(device);
 			continue;
 		}
 		if (event == BLOCK_OPENED) {

@@ -61,7 +61,8 @@ void holder_follow(struct volume *volume)
 {
 	struct holder *holder = &volume->holder;
 
-	if (holder->found == VX__USE_KIND__USE_NONE || volume->conf->exclusive) {
+	if ((holder->found == VX__USE_KIND__USE_NONE && !holder->has_reader) ||
+	    volume->conf->exclusive) {
 		holder->is_late = false;
 	} else if (holder_is_other(volume) && !LIFE_MUTANT(V230_LATE)) {
 		holder->is_late = true;
@@ -82,6 +83,14 @@ void holder_set_found(struct volume *volume, Vx__UseKind kind, const char *who)
 		volume->holder.found = kind;
 		holder_follow(volume);
 		holders_poke(volume->group->iod);
+	}
+}
+
+void holder_set_reader(struct volume *volume, bool has_reader)
+{
+	if (volume->holder.has_reader != has_reader && !LIFE_MUTANT(V231_READER)) {
+		volume->holder.has_reader = has_reader;
+		holder_follow(volume);
 	}
 }
 
@@ -289,6 +298,12 @@ void holders_poke(struct iod *iod)
 
 static void holder_set(struct volume *volume, uint32_t nodeid, Vx__UseKind kind)
 {
+	if (volume->holder.is_late && volume->holder.kind == VX__USE_KIND__USE_HELD &&
+	    kind != VX__USE_KIND__USE_HELD) {
+		log_notice("dg=%s vol=%s stays read-only here until it is unmounted, because the "
+			   "mount has missed the writes of another node",
+			   volume->conf->group, volume->conf->name);
+	}
 	volume->holder.nodeid = kind != VX__USE_KIND__USE_NONE ? nodeid : 0;
 	volume->holder.kind = kind;
 	holder_follow(volume);

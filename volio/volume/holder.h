@@ -40,7 +40,8 @@ struct holder {
 	bool is_asked;	    /* Another node wants the volume; only while the uses are announced */
 	Vx__UseKind told;
 	uint64_t told_epoch; /* 0: it has never announced a use */
-	bool is_late;	     /* Its mount has come after that of another node. */
+	bool has_reader;     /* A file system for one host is mounted read-only. */
+	bool is_late;	     /* Its mount was there while another node held the volume. */
 	bool is_protected;   /* Its block device is read-only, or still has refused pages. */
 
 	/* V234: this node's announcement, and the flushes that wait for it */
@@ -70,6 +71,7 @@ void holder_find_mounts(struct volume *volume, struct gather *gather);
 
 /* The block front end reports its use, and the state of its device. */
 void holder_set_found(struct volume *volume, Vx__UseKind kind, const char *who);
+void holder_set_reader(struct volume *volume, bool has_reader);
 void holder_set_protected(struct volume *volume, bool is_protected);
 /* The volume's settings may have changed. */
 void holder_follow(struct volume *volume);

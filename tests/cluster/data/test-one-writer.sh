@@ -4,7 +4,7 @@
 #
 # While node a uses a volume alone, each kind of write fails on node b, and works again after that use. A file system that
 # moves is never mounted read-only. MOVES=N sets the number of those moves.
-# Rules: V230, V231, V232, V233, V234.
+# Rules: V47, V230, V231, V232, V233, V234.
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/cluster/disks/changelib.sh
@@ -92,6 +92,24 @@ done
 check "a read-only mount, and a program that has the device open," at a plain 'mount -r $dsk /mnt; stay <$dsk'
 check "... keep no other node from writing" writes_end_with plain 0
 check "both end" at a plain 'umount /mnt; pkill -x sleep'
+
+check "node b mounts a volume read-only" at b plain 'mount -r $dsk /mnt'
+check "node a changes its file system" at a plain 'mount -w $dsk /mnt; echo >/mnt/new'
+wait_for 20 "... as its holder" is_read_only plain
+check "... and unmounts it" at a plain 'umount /mnt'
+wait_for 20 "the mount of b is out of date" daemon_logged b vxiod 'vol=plain stays read-only here until it is unmounted'
+check "... and cannot become writable" not at b plain 'mount -o remount,rw /mnt'
+check "it ends" at b plain 'umount /mnt'
+wait_for 20 "... and all writes work" writes_end_with plain 0
+
+for removal in 'rm $dsk' 'mv $dsk /dev/moved' 'stay <$dsk; rm $dsk' 'rm $dsk; pkill -x sleep'; do
+	check "a device node goes: $removal" at b plain "$removal"
+	wait_for 20 "... and comes back" at b plain 'test -b $dsk'
+done
+check "a file takes its place" at b plain 'echo >/dev/file; mv /dev/file $dsk'
+wait_for 20 "... which vxinfo reports" at b plain 'vxinfo -g data $v 2>&1 | grep "a file is in the way"'
+check "the file is removed" at b plain 'rm $dsk'
+wait_for 20 "... and the device node comes back" at b plain 'test -b $dsk'
 
 for volume in plain sole; do
 	check "$volume is writable after each move" moves $volume
