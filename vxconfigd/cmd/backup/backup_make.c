@@ -118,7 +118,7 @@ static int job_take(struct backup_run *run)
 		fact_set_number(repository->job, "format", REPOSITORY_FORMAT);
 		fact_set_text(repository->job, "id", "%06" PRIx32, crc32c(0, id, sizeof(id)) >> 8);
 	}
-	if (fact_get(repository->job, "group") == NULL || command_has(run->command, "group")) {
+	if (fact_get(repository->job, "group") == NULL || command_names_group(run->command)) {
 		json_add_text(repository->job, "group", run->typed->group);
 	}
 	snprintf(run->group, sizeof(run->group), "%s", fact_text(repository->job, "group"));

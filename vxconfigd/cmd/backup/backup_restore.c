@@ -380,8 +380,8 @@ int backup_restore(struct backup_run *run)
 				run->repository.path, "such backup that can be read");
 	}
 	snprintf(run->group, sizeof(run->group), "%s",
-		 command_has(run->command, "group") ? run->typed->group
-						    : fact_text(backup, "group"));
+		 command_names_group(run->command) ? run->typed->group
+						   : fact_text(backup, "group"));
 
 	struct json_object *plan = facts_new();
 

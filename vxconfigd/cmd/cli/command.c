@@ -25,6 +25,8 @@ struct command {
 	const struct verb *verb;
 	enum command_want want;
 	Vx__Request *request;
+	bool has_group; /* by -g or by an operand, and not by default */
+	size_t bare_operands; /* those before the one that has named the group */
 	bool has_bg; /* -o bg, which is not sent */
 	size_t extra_words, extra_dropped; /* the words of -o, and those that vxvm_options.c has taken */
 	struct scan scan; /* options and words, pointing into argv */
@@ -179,6 +181,7 @@ static int command_take_options(struct command *command, FILE *err)
 			break;
 		case OPTION_GROUP:
 			request->group = heap_text(given->argument);
+			command->has_group = true;
 			break;
 		case OPTION_TAG:
 			request->task_tag = heap_text(given->argument);
@@ -200,6 +203,10 @@ static int command_take_words(struct command *command, size_t first, FILE *err)
 
 		snprintf(word, sizeof(word), "%s", command->scan.word[i]);
 		qualified_name_split(command->verb, request, word);
+		if (!command->has_group && request->group[0] != '\0') {
+			command->has_group = true;
+			command->bare_operands = request->n_operand;
+		}
 
 		/* After "--" an operand may look like a word of -o. */
 		int exit_code = word[0] != '-' ? vxvm_option_translate(command->tool->name, command->verb, word, err) : 0;
@@ -499,6 +506,16 @@ bool command_is_background(const struct command *command)
 bool command_has(const struct command *command, const char *option)
 {
 	return scan_find(&command->scan, option) != NULL;
+}
+
+bool command_names_group(const struct command *command)
+{
+	return command->has_group;
+}
+
+size_t command_bare_operands(const struct command *command)
+{
+	return command->bare_operands;
 }
 
 const char *command_argument(const struct command *command, const char *option)

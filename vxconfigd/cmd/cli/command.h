@@ -49,6 +49,10 @@ bool command_changes(const struct command *command);
 bool command_is_background(const struct command *command);
 /* Was the option given? By its long name. */
 bool command_has(const struct command *command, const char *option);
+/* Returns true if the command has -g, or an operand of the form GROUP/NAME. */
+bool command_names_group(const struct command *command);
+/* Returns the number of operands before the one that has named the group, or 0. */
+size_t command_bare_operands(const struct command *command);
 /* Argument of the option, NULL if it was not given. */
 const char *command_argument(const struct command *command, const char *option);
 /* Returns the argument of each use of the option, from index 0 on, and then NULL. */

@@ -170,7 +170,7 @@ int default_group_expand(const struct client *client, const char *tool, char **n
 	return exit_code;
 }
 
-/* Returns the index of the first operand that is no keyword, new name, length or device. */
+/* Returns the index of the first operand that is no keyword, new name, length or path. */
 static size_t operand_first_object(const struct command *command)
 {
 	const char *usage = command_verb(command)->operands ?: "";
@@ -178,6 +178,9 @@ static size_t operand_first_object(const struct command *command)
 
 	if (command_is(command, VERB_vxdg_adddisk) && !command_has(command, "keep")) {
 		return command_request(command)->n_operand;
+	}
+	if (strncmp(usage, "DIRECTORY", strlen("DIRECTORY")) == 0) {
+		return 1;
 	}
 	if (command_is(command, VERB_vxassist_make)) {
 		return 2;
@@ -327,6 +330,33 @@ static bool command_names_object(const struct command *command)
 	       (strcmp(request->tool, "vxdisk") != 0 && !command_is(command, VERB_vxassist_help));
 }
 
+/* In "one test/two" the first name may mean the object of the default group. */
+static int check_bare_operands(const struct client *client, const struct command *command)
+{
+	const Vx__Request *request = command_request(command);
+	const size_t first = operand_first_object(command);
+	char group[DEFAULT_GROUP_SIZE] = "", name[VX_WORD_MAX + 1], both[VX_REASON_MAX];
+	Vx__Reply *groups = NULL;
+	int exit_code = first < command_bare_operands(command)
+				? default_group_get(request->tool, false, client->err, group)
+				: 0;
+
+	if (exit_code != 0 || group[0] == '\0' || strcmp(group, request->group) == 0) {
+		return exit_code;
+	}
+	exit_code = default_group_list(client, request->tool, &groups);
+
+	const Vx__Config *config = exit_code == 0 ? default_group_config(groups, group) : NULL;
+
+	operand_object(request->operand[first], name);
+	if (config != NULL && stat_select_type(config, name) != 0) {
+		snprintf(both, sizeof(both), "%s, %s", group, request->group);
+		exit_code = complain(client->err, request->tool, SAY_GROUP_AMBIGUOUS, name, both);
+	}
+	proto_free(groups);
+	return exit_code;
+}
+
 int default_group_apply(const struct client *client, const struct command *command)
 {
 	const struct verb *verb = command_verb(command);
@@ -336,7 +366,8 @@ int default_group_apply(const struct client *client, const struct command *comma
 	int exit_code;
 
 	if (request->group[0] != '\0') {
-		return default_group_expand(client, request->tool, &request->group);
+		return default_group_expand(client, request->tool, &request->group)
+			       ?: check_bare_operands(client, command);
 	}
 	if (verb->group != GROUP_NEEDED && !names_object) {
 		return 0;

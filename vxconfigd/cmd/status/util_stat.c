@@ -107,7 +107,7 @@ static int vxstat_check_options(const struct command *command, FILE *err)
 	if (option != NULL && strcmp(option, "alldgs") != 0) {
 		return complain(err, "vxstat", SAY_STAT_OPTION, option);
 	}
-	if (option != NULL && command_has(command, "group")) {
+	if (option != NULL && command_names_group(command)) {
 		return complain(err, "vxstat", SAY_PRINT_CONFLICT, "-o alldgs", "-g");
 	}
 	if (other_table && (scaled || command_has(command, "fields"))) {

@@ -106,6 +106,7 @@ also 'export VXVM_DEFAULTDG=dg2; vxdg defaultdg; vxdg -s defaultdg; vxassist mak
 also_refused 'VXVM_DEFAULTDG=nodg vxassist make new 10m' 'no disk group given'
 also_refused 'VXVM_DEFAULTDG=a/b vxassist make new 10m' 'VXVM_DEFAULTDG: "a/b" is not the name'
 also_refused 'vxassist remove volume two' 'two.*dg1'
+also_refused 'vxvol stop vol1 dg2/two' 'vol1: the name is ambiguous.*dg1, dg2'
 right 'vxassist -b make new 10m' 'record "^v new .* 20480 "'
 given 'vxassist -g dg1 mirror big disk04; vxtask monitor; vxplex -g dg1 det big-02'
 right 'vxrecover -b big' 'soon record "^pl big-02 big ENABLED ACTIVE"'
