@@ -91,6 +91,19 @@ check_is "... to its length" 72 "$(ext4_mib b)"
 typed b "vxresize -g data --json ext -16m"
 check "it has shrunk, and the result is JSON" json_is '.old_length == 147456 and .length == 114688 and .fstype == "ext4"' <<<"$OUT"
 check_is "... with its volume" "56 56" "$(length_mib ext) $(ext4_mib b)"
+check "a resize2fs that has the device open for long" on b sh -ec 'mkdir /tmp/slow; cd /tmp/slow; cat >resize2fs; chmod +x resize2fs' <<'END'
+#!/bin/sh
+[ "$1" = -P ] || { exec 3<>"$1"; touch /tmp/slow/open; while [ -e /tmp/slow/open ]; do sleep 0.1; done; }
+PATH=${PATH#*:} exec resize2fs "$@"
+END
+on b sh -c 'PATH=/tmp/slow:$PATH vxresize -g data ext -4m' &
+resizing=$!
+wait_for 60 "... is under way" on b test -e /tmp/slow/open
+check "node a cannot mount meanwhile" not on a mount -w $EXT /mnt
+check "resize2fs goes on" on b rm /tmp/slow/open
+check "... and vxresize ends" wait $resizing
+check "the volume is not exclusive afterwards" not output_has 'exclusive=on' on a vxprint -g data -l ext
+check "it grows again" on b vxresize -g data ext 56m
 check "the file system is consistent, and has its data" on a sh -ec "e2fsck -fn $EXT; mount $EXT /mnt; md5sum -c /tmp/sum; umount /mnt"
 
 echo "# an exclusive volume that is held"
