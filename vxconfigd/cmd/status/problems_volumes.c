@@ -42,19 +42,40 @@ static bool node_is_other_member(const struct judge *judge, const char *name)
 	return fact_is(node, "state", "member") && !fact_flag(node, "local");
 }
 
+static const char *disk_host(const struct judge *judge, const struct json_object *volume,
+			     const char *name)
+{
+	FACT_FOR_EACH (disk, judge->model, "disks") {
+		if (fact_is(disk, "name", name) &&
+		    fact_is(disk, "group", fact_text(volume, "group"))) {
+			return fact_text(disk, "host");
+		}
+	}
+	return "";
+}
+
+/* Returns a disk of an up-to-date mirror that has failed although its host is here, or NULL. */
+static const char *volume_failed_disk(const struct judge *judge, const struct json_object *volume)
+{
+	FACT_FOR_EACH (plex, volume, "plexes") {
+		const char *disk = fact_is(plex, "state", "active") && !fact_flag(plex, "log")
+					   ? plex_lost_disk(judge->failed, volume, plex)
+					   : NULL;
+
+		if (disk != NULL &&
+		    fact_is(status_node(judge->model, disk_host(judge, volume, disk)), "state",
+			    "member")) {
+			return disk;
+		}
+	}
+	return NULL;
+}
+
 /* Returns a member to which no data link works, if that explains why the disk is inaccessible. */
 static const char *disk_cut_node(const struct judge *judge, const struct json_object *volume,
 				 const char *name)
 {
-	const char *host = "", *node = NULL;
-
-	FACT_FOR_EACH (disk, judge->model, "disks") {
-		if (fact_is(disk, "name", name) &&
-		    fact_is(disk, "group", fact_text(volume, "group"))) {
-			host = fact_text(disk, "host");
-		}
-	}
-
+	const char *host = disk_host(judge, volume, name), *node = NULL;
 	char key[2 * VX_WORD_MAX];
 
 	disk_key(key, sizeof(key), fact_text(volume, "group"), name);
@@ -142,7 +163,9 @@ static const char *offline_site(const struct judge *judge, const struct json_obj
 static void remedy_recover(struct judge *judge, const struct json_object *volume)
 {
 	const char *name = fact_text(volume, "name"), *group = fact_text(volume, "group");
-	const char *disk = volume_lost_disk(judge, volume);
+	const char *last =
+		fact_is(volume, "state", "failed") ? volume_failed_disk(judge, volume) : NULL;
+	const char *disk = last ?: volume_lost_disk(judge, volume);
 	const char *cut_node = disk != NULL ? disk_cut_node(judge, volume, disk) : NULL;
 	const char *site = offline_site(judge, volume);
 
@@ -153,7 +176,7 @@ static void remedy_recover(struct judge *judge, const struct json_object *volume
 	} else if (cut_node != NULL) {
 		remedy(judge, "Repair the data link to node %s, then: vxrecover -g %s %s", cut_node,
 		       group, name);
-	} else if (fact_text(volume, "absent_host")[0] != '\0' &&
+	} else if (last == NULL && fact_text(volume, "absent_host")[0] != '\0' &&
 		   (disk == NULL || fact_is(volume, "outdated_plex", ""))) {
 		remedy(judge, "Bring node %s back; its mirror is then updated by itself",
 		       fact_text(volume, "absent_host"));
