@@ -109,16 +109,15 @@ static struct group_verdict judge_identity(const char *facts)
 	return plain(VERDICT_SUCCESS);
 }
 
-/* vxconfigd is missing or mute. I/O goes on for as long as vxiod has the volumes. */
-static struct group_verdict judge_unknown(const char *facts, const char *why_key)
+/* vxconfigd is missing, mute or disabled. I/O goes on for as long as vxiod has the volumes. */
+static struct group_verdict judge_unknown(const char *facts, const char *why)
 {
 	if (IS("mapped", "no")) {
-		return gone(facts, say(facts, VERDICT_FAILED, "has no volume here, and %s",
-				       FACT(why_key)));
+		return gone(facts, say(facts, VERDICT_FAILED, "has no volume here, and %s", why));
 	}
-	return IS("reconfiguring", "yes") ? plain(VERDICT_SUCCESS)
-					  : say(facts, VERDICT_DEGRADED,
-						"works, its state is not known: %s", FACT(why_key));
+	return IS("reconfiguring", "yes")
+		       ? plain(VERDICT_SUCCESS)
+		       : say(facts, VERDICT_DEGRADED, "works, its state is not known: %s", why);
 }
 
 /* A stop would bring back no disk. It would take the volumes from their users, or have this node
@@ -220,7 +219,10 @@ struct group_verdict group_judge_monitor(const char *facts)
 		return plain(VERDICT_START_CONFIGD);
 	}
 	if (daemon_ails(facts, "vxconfigd")) {
-		return judge_unknown(facts, "vxconfigd_text");
+		return judge_unknown(facts, FACT("vxconfigd_text"));
+	}
+	if (IS("mode", "disabled")) {
+		return judge_unknown(facts, "vxconfigd is disabled (vxdctl enable)");
 	}
 	/* A group is so for a moment after a restart of vxconfigd. */
 	if ((IS("group", "absent") || IS("group", "disabled")) && !IS("probe", "yes") &&
@@ -231,7 +233,7 @@ struct group_verdict group_judge_monitor(const char *facts)
 		return gone(facts, say(facts, VERDICT_FAILED, "is not imported"));
 	}
 	if (IS("group", "unknown")) {
-		return judge_unknown(facts, "group_text");
+		return judge_unknown(facts, FACT("group_text"));
 	}
 
 	const struct group_verdict identity = judge_identity(facts);

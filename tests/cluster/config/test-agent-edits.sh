@@ -76,6 +76,19 @@ END
 wait_for 60 "... and holds the volume" output_has 'held by vxvol hold' on a vxclustadm volumes
 check "... without an interruption" service_runs
 
+# crmsh accepts a copy whose parameters were not changed. Each stop has a time-out that would soon have the node fenced.
+check "the resources of the disk group and the volume are copied" on a crm -F configure <<'END'
+primitive dg-copy ocf:vxha:vxdg params diskgroup=data op stop timeout=20s
+clone dg-copy-clone dg-copy meta interleave=true
+primitive vol-copy ocf:vxha:vxvol params diskgroup=data volume=db op stop timeout=20s
+commit
+END
+check "... and run" on a crm_resource --wait --timeout 120s
+check "vxdctl check reports both" test "$(on a vxdctl check | grep -c -- '-copy names the same')" = 2
+check "they are stopped and deleted" on a sh -ec 'crm resource stop dg-copy-clone vol-copy; crm_resource --wait --timeout 120s
+	crm configure delete dg-copy-clone dg-copy vol-copy'
+check "... which leaves the service running" service_runs
+
 # Both bring back the results of probes, which lack the list of reloadable parameters.
 check "vxclust is probed again" on a sh -ec 'crm_resource --refresh --resource vxclust-clone; crm_resource --wait'
 wait_for 60 "... and counts as started on all nodes" starts_are_recorded

@@ -19,15 +19,18 @@ TABLE=(
 	'sound|vxclust|start=0,monitor=0,stop=0,monitor=7,start=0'
 	'sound|vxdg|start=0,monitor=0,stop=0,monitor=7,start=0'
 	'sound|vxvol|monitor=7,start=0,monitor=0,stop=0'
+	'held_and_disabled|vxvol|start=0,monitor=0,stop=0,monitor=7'
+	'disabled|vxdg|monitor=190:vxdctl enable,stop=0,start=0'
 	'used_elsewhere|vxclust|start=0,monitor=0,stop=0,monitor=7,start=0'
 	'used_elsewhere|vxvol|monitor=7,start=1:node b.*sleep,stop=0'
-	'used_elsewhere|vxdg|monitor=0,stop=0,start=0'
-	'used_here|vxvol|monitor=0,start=0,stop=1:still in use on this node: mounted at /mnt'
-	'used_here|vxdg|monitor=0,start=0,stop=1:mounted at /mnt'
+	'used_elsewhere|vxdg|monitor=0,stop=0,start=0,stop=0'
+	'used_here|vxvol|stop=0,monitor=0,start=0,stop=1:still in use on this node: mounted at /mnt'
+	'used_here|vxdg|stop=0,monitor=0,reload-agent=0,start=0,stop=1:mounted at /mnt'
 	'used_here|vxclust|monitor=0,start=0,stop=0,monitor=7'
 	'degraded|vxclust|start=0,monitor=0,stop=0,monitor=7,start=0'
 	'degraded|vxdg|start=0,monitor=190:less redundancy: vol1,stop=0,start=0'
 	'degraded|vxvol|start=0,monitor=0,stop=0'
+	'unreadable|vxvol|monitor=7,start=1:cannot be read on this node,stop=0'
 	'deported|vxclust|start=0,monitor=0,stop=0,monitor=7,start=0'
 	'deported|vxvol|monitor=7,start=1:is not imported,stop=0'
 	'deported|vxdg|monitor=7,stop=0,start=0,monitor=190'
@@ -49,6 +52,14 @@ enter_sound() {
 		vxassist -g data make vol1 8m layout=mirror logtype=drl exclusive=on d1 d2; mkfs.ext4 -q /dev/vx/dsk/data/vol1'
 }
 
+enter_held_and_disabled() {
+	on a sh -ec 'vxvol -g data hold vol1; vxdctl disable'
+}
+
+enter_disabled() {
+	on a vxdctl disable
+}
+
 enter_used_elsewhere() {
 	poll 20 - on b head -c 1 /dev/vx/rdsk/data/vol1 &&
 		on b setsid -f sh -c 'exec sleep 600 </dev/vx/rdsk/data/vol1 >/dev/null 2>&1' >/dev/null 2>&1 &&
@@ -57,7 +68,7 @@ enter_used_elsewhere() {
 }
 
 enter_used_here() {
-	on b pkill -x sleep && poll 20 - on a mount -w /dev/vx/dsk/data/vol1 /mnt
+	on b pkill -x sleep && on a vxdg -g data set activation=sw && poll 20 - on a mount -w /dev/vx/dsk/data/vol1 /mnt
 }
 
 volume_is_in_sync() {
@@ -70,8 +81,12 @@ enter_degraded() {
 		on a vxplex -g data det vol1-02
 }
 
+enter_unreadable() {
+	lab disk-fail all d1
+}
+
 enter_deported() {
-	on a vxdg deport data
+	lab disk-heal all d1 && on a vxdg deport data
 }
 
 enter_private() {

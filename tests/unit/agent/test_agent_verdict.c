@@ -27,6 +27,8 @@ static const struct {
 	{ group_judge_monitor, "vxconfigd=hung reconfiguring=yes", VERDICT_SUCCESS, "" },
 	{ group_judge_monitor, "vxconfigd=stopped private=yes has_died=yes", VERDICT_START_CONFIGD,
 	  "" },
+	{ group_judge_monitor, "mode=disabled group=disabled confirmed=yes private=yes",
+	  VERDICT_DEGRADED, "vxdctl enable" },
 	{ group_judge_monitor, "group=absent", VERDICT_ASK_AGAIN, "" },
 	{ group_judge_monitor, "group=absent confirmed=yes", VERDICT_FAILED, "is not imported" },
 	{ group_judge_monitor, "group=disabled confirmed=yes", VERDICT_DEGRADED, "is disabled" },

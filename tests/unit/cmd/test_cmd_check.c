@@ -73,6 +73,10 @@ static const char fit_node[] =
 	"'/storage/volumes':[{'group':'data','name':'v'}]," \
 	"'/pacemaker/resources/-':{'id':'r','agent':'" agent "','start_timeout_s':200," \
 	"'stop_timeout_s':200,'monitor_timeout_s':30,'parameters':{" parameters "}},"
+#define VXDG(id, mode) \
+	"{'id':'" id "','agent':'vxdg','start_timeout_s':200,'stop_timeout_s':200," \
+	"'monitor_timeout_s':30,'parameters':{'diskgroup':'data','activation':'" mode "'}}"
+#define COPY(mode) "'/pacemaker/resources':[" VXDG("r", "sw") "," VXDG("copy", mode) "]"
 #define MISSING(group) \
 	"'/pacemaker/missing':[{'dependent':'fs','provider':'r','group':'" group "'," \
 	"'pcs':['pcs line'],'crmsh':['crm line']}]"
@@ -274,6 +278,9 @@ static const struct {
 	{ RESOURCE("vxvol", "'diskgroup':'data','volume':'v','require_exclusive':false"), "", "" },
 	{ RESOURCE("vxvol", "'diskgroup':'data','volume':'w'"), "error:resources.parameters",
 	  "no such volume" },
+	{ RESOURCE("vxdg", "") COPY("sw"), "warning:resources.config warning:resources.parameters",
+	  "copy names the same disk group as r" },
+	{ RESOURCE("vxdg", "") COPY("sr"), "warning:resources.config", "ocf_vxha_vxclust(7)" },
 	{ "'/pacemaker/devices':[{'resource':'fs','group':'data','volume':'w'}]",
 	  "warning:resources.parameters", "fs names a device of volume data/w" },
 	{ RESOURCE("vxdg", "") MISSING("data"), "warning:resources.constraints",

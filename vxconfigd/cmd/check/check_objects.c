@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/limits.h"
 #include "base/text.h"
 
 #define RESTARTING_PARAMETERS "config diskgroup dgid volume device"
@@ -121,6 +122,40 @@ static void check_single(struct check *check, const struct json_object *resource
 	}
 }
 
+/* Resources with different activation modes may serve one group on different nodes. */
+static bool resources_are_alike(const struct json_object *one, const struct json_object *other)
+{
+	static const char *const keys[] = { "diskgroup", "dgid", "volume", "activation" };
+	const struct json_object *values = fact_get(one, "parameters");
+	bool are_alike = !fact_is(values, "diskgroup", "") &&
+			 fact_is(one, "agent", fact_text(other, "agent"));
+
+	for (size_t i = 0; i < VX_COUNT_OF(keys); i++) {
+		are_alike &=
+			fact_is(values, keys[i], fact_text(fact_get(other, "parameters"), keys[i]));
+	}
+	return are_alike;
+}
+
+static void check_copy(struct check *check, const struct json_object *resource)
+{
+	const bool is_volume = fact_is(resource, "agent", "vxvol");
+
+	FACT_FOR_EACH (earlier, check->pacemaker, "resources") {
+		if (earlier == resource) {
+			return;
+		}
+		if (resources_are_alike(earlier, resource)) {
+			check_add(check, CHECK_WARNING, "resources.parameters",
+				  "%s names the same %s as %s.", fact_text(resource, "id"),
+				  is_volume ? "volume" : "disk group", fact_text(earlier, "id"));
+			advise_change(check, is_volume ? "volume" : "diskgroup",
+				      fact_text(resource, "id"));
+			return;
+		}
+	}
+}
+
 static void check_volume_list(struct check *check, const struct json_object *resource,
 			      const char *parameter)
 {
@@ -204,6 +239,7 @@ void check_parameters(struct check *check)
 
 		check_values(check, resource);
 		check_single(check, resource);
+		check_copy(check, resource);
 		if (group_is_missing(check, group)) {
 			/* Its disks may be attached only to the nodes that run the resource. */
 			check_add(check, CHECK_WARNING, "resources.parameters",
