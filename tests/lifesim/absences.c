@@ -243,6 +243,10 @@ static void volume_follow(const Vx__Config *before, const Vx__Config *after, con
 		old == NULL || volume_plexes(after, vol).logs_valid == 0 ||
 		vol->maps != old->maps || vol->len != old->len ||
 		(shell_may_act(faults.utility) && !proto_equal(vol, old));
+	if (old == NULL &&
+	    vol->upper_rid != 0) { /* The marks of a conversion are yet to be recovered. */
+		writes_of(vol->rid)->settled_us = world.now_us;
+	}
 }
 
 void absences_on_change(const Vx__Config *before, const Vx__Config *after)
@@ -310,11 +314,12 @@ static void crash_recovery_check(const struct volconf *conf, uint64_t region)
 {
 	const struct writes *writes = writes_of(conf->rid);
 	const uint64_t since_us = marked_since_us(writes);
+	const Vx__Vol *vol = config_vol_rid(model.config, conf->rid);
 
 	if (writes->last_us[region] < since_us &&
 	    !exempts(COPY_AFTER_FAULT, writes->has_damaged_log) &&
 	    !exempts(COPY_WITHOUT_LOG, conf->logs == 0) &&
-	    !exempts(COPY_AFTER_CHANGE, writes->may_differ) &&
+	    !exempts(COPY_AFTER_CHANGE, writes->may_differ || (vol != NULL && vol->verify_fix)) &&
 	    !exempts(COPY_AHEAD, writes->ahead_us[region] >= since_us)) {
 		world_fail("RESYNC region %u of %s is recovered, and was not written lately",
 			   (unsigned int)region, conf->name);

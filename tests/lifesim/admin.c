@@ -275,6 +275,15 @@ bool admin_await_group(uint64_t limit_us)
 			return false;
 		}
 		group_bring_up();
+		/* Chance may never choose the one host that can import a group that a race has made
+		 * private. */
+		for (unsigned int i = 0;
+		     world.now_us + limit_us / 10 > until_us && i < world.host_count; i++) {
+			if (world.host[i].up && !player_has(WITH_LOCAL) && !admin_find_group()) {
+				(void)shell_run(&world.host[i], "vxdg -o degraded import data");
+				(void)shell_run(&world.host[i], "vxvol -g data startall");
+			}
+		}
 		if (!admin_find_group()) {
 			thread_sleep(5 * SECONDS);
 		}

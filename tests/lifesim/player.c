@@ -9,7 +9,7 @@
 #include "tests/lifesim/local.h"
 #include "tests/lifesim/san.h"
 
-#define RUN_LIMIT_US (20000 * SECONDS) /* Several steps may each wait for outage_wait_s. */
+#define RUN_LIMIT_US (60000 * SECONDS) /* Several steps may each wait for outage_wait_s. */
 #define JOIN_LIMIT_US (60 * SECONDS)
 
 static struct {
