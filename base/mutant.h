@@ -580,6 +580,9 @@
 	X(V230_LATE, "a second mount stays unable to write when the first has ended") \
 	X(V230_JOIN, "a joining node learns who holds a volume") \
 	X(V231_WRITES, "a write to the file fails while another node has the volume mounted") \
+	X(D3_UNREADABLE, "a disk stays in use when one block of its label cannot be read") \
+	X(V23_NARROW, "a read succeeds if the mirrors have different bad blocks in its range") \
+	X(D21_UNREADABLE, "a configuration copy with an unreadable sector is repaired") \
 	X(V231_READER, "a read-only mount that was there beside the holder cannot become writable") \
 	X(V232_WAIT, "a mount waits until the unmount on another node has ended") \
 	X(V232_LOSS, "the device is writable before the fencing of its holder has ended") \

@@ -338,6 +338,19 @@ static void compare_read(struct io_request *request)
 	legs_run(request);
 }
 
+/* V98: a returning mirror may have the last version of a lost sector. Other targets have another volume's data there. */
+static uint32_t copy_targets_to_zero(const struct io_request *request, uint32_t targets)
+{
+	const struct volconf *conf = request->vio->conf;
+
+	for (uint32_t i = conf->plexes; i < conf->written; i++) {
+		if (conf->plex[i].since != 0 && request->end <= conf->plex[i].lacks_from) {
+			targets &= ~(1u << i);
+		}
+	}
+	return targets;
+}
+
 static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 {
 	struct io_request *request = &piece->request;
@@ -377,11 +390,17 @@ static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 		request->kind = job->call.vio->conf->reclaims ? IO_DISCARD : IO_HOLE;
 		request->plexes = extent->targets;
 		request->next = copy_written;
-	} else if (run.is_unreadable && job->differs == NULL) { /* V98: the targets get no old data there */
+	} else if (run.is_unreadable && job->differs == NULL) {
 		memset(request->buffer, 0, request->length);
 		request->kind = IO_WRITE;
-		request->plexes = extent->targets;
+		request->plexes = copy_targets_to_zero(request, extent->targets);
 		request->next = copy_written;
+		if (request->plexes == 0) { /* The piece still has to end from the ring, and may be the one that flushes. */
+			request->kind = IO_FLUSH;
+			request->plexes = extent->targets;
+			legs_flush(request);
+			return;
+		}
 	}
 	legs_run(request);
 }

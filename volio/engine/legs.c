@@ -31,6 +31,8 @@ struct io_leg {
 	enum leg_kind kind;
 	uint32_t plex;	/* of a flush: index of the disk */
 	uint32_t tried; /* bit set of plexes that could not be read */
+	uint32_t bad;	/* ... and of those whose disks have answered with an error */
+	bool is_narrow; /* V23: it reads one block at a time */
 	struct iodisk *disk;
 	uint64_t position, length, done; /* in the volume */
 	uint32_t subdisk;
@@ -70,7 +72,7 @@ static void leg_issue(struct io_leg *leg)
 	struct io_request *request = leg->request;
 	const struct volconf *conf = request->vio->conf;
 	struct ring *ring = request->vio->lane->ring;
-	uint64_t left = leg->length - leg->done;
+	uint64_t left = leg->is_narrow && leg->length - leg->done > conf->block ? conf->block : leg->length - leg->done;
 	const struct layout *layout = &conf->plex[leg->plex].layout;
 	struct layout_extent extent =
 		leg->kind == LEG_ZERO || leg->kind == LEG_ZERO_WRITE ?
@@ -136,8 +138,8 @@ static struct io_leg *leg_make(struct io_request *request, enum leg_kind kind, u
 	leg->request = request;
 	leg->kind = kind;
 	leg->plex = plex;
-	leg->tried = 0;
-	leg->is_repetition = false;
+	leg->tried = leg->bad = 0;
+	leg->is_repetition = leg->is_narrow = false;
 	leg->done = 0;
 	request->legs++;
 	if (VX_LANE_LEGS - lane->legs_free > request->legs) {
@@ -371,6 +373,12 @@ static void leg_read_failed(struct io_leg *leg, int error)
 	leg->tried |= 1u << leg->plex;
 	request->failed |= 1u << leg->plex;
 	other = io_read_plex(vio, leg->position, leg->position + leg->length, leg->tried);
+	if (other < 0 && !leg->is_narrow && __builtin_popcount(leg->bad) > 1 && leg->length - leg->done > vio->conf->block &&
+	    !LIFE_MUTANT(V23_NARROW)) { /* Their bad blocks may be different ones. */
+		leg->is_narrow = true;
+		leg->tried = 0;
+		other = io_read_plex(vio, leg->position, leg->position + leg->length, 0);
+	}
 	if (other < 0) {
 		request->error = error;
 		leg_end(leg);
@@ -427,6 +435,7 @@ static void leg_failed(struct io_leg *leg, int error)
 	} else if (leg->kind != LEG_READ) {
 		distrust_on_write(vio, failed, leg->disk, error);
 	}
+	leg->bad |= error == -EIO || error == -ENODATA ? failed : 0;
 	error = error == -EBADF ? -EIO : error; /* the disk is absent (V48), overdue, or has no connection */
 	if (leg->kind == LEG_READ) {
 		leg_read_failed(leg, error);
@@ -587,6 +596,9 @@ static void leg_on_done(struct ring_op *op, int result)
 	} else {
 		leg_count(leg, leg->request->vio, (uint64_t)result);
 		leg->done += (uint64_t)result;
+	}
+	if (leg->is_narrow) { /* Each plex may serve the next block, and the end reports a bad one. */
+		leg->tried = leg->done < leg->length ? 0 : leg->bad;
 	}
 	if (leg->kind != LEG_FLUSH && leg->done < leg->length) {
 		leg_issue(leg);

@@ -17,8 +17,10 @@
 #include "base/device/sysfs.h"
 #include "base/errors.h"
 #include "base/format/remote_path.h"
+#include "base/mutant.h"
 #include "base/worker.h"
 #include "vxconfigd/disk/disk_remote.h"
+#include "vxconfigd/format/disk_label.h"
 
 #define IO_AGAIN_MAX 100
 #define IO_AGAIN_US 10000
@@ -180,7 +182,7 @@ static bool io_retries(unsigned int *tries)
 	return errno == EINTR;
 }
 
-int disk_io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out)
+static int io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out)
 {
 	size_t length = blocks * VX_BLOCK, done = 0;
 	unsigned int tries = 0;
@@ -201,6 +203,34 @@ int disk_io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out
 		worker_note_progress();
 	}
 	return 0;
+}
+
+/* D3: an unreadable block of the label counts as damaged, if the other one is valid. */
+static bool io_read_around_label(struct disk_io *io, size_t blocks, uint8_t *out)
+{
+	struct disk_label label;
+	uint64_t sequence = 0;
+	char reason[VX_REASON_MAX];
+
+	if (blocks > LABEL_BLOCKS && io_read(io, LABEL_BLOCKS, blocks - LABEL_BLOCKS, out + (size_t)LABEL_BLOCKS * VX_BLOCK) != 0) {
+		return false;
+	}
+
+	const bool has_first = io_read(io, 0, 1, out) == 0, has_second = io_read(io, 1, 1, out + VX_BLOCK) == 0;
+
+	if (has_first == has_second) {
+		return has_first;
+	}
+	memset(has_first ? out + VX_BLOCK : out, 0, VX_BLOCK);
+	return disk_label_decode(has_first ? out : out + VX_BLOCK, &label, &sequence, reason) == 0;
+}
+
+int disk_io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out)
+{
+	const int error = io_read(io, block, blocks, out);
+	const bool may_be_sector = (error == -EIO || error == -ENODATA) && !LIFE_MUTANT(D3_UNREADABLE);
+
+	return may_be_sector && block == 0 && blocks >= LABEL_BLOCKS && io_read_around_label(io, blocks, out) ? 0 : error;
 }
 
 int disk_io_write(struct disk_io *io, uint64_t block, size_t blocks, const uint8_t *data)

@@ -38,7 +38,7 @@ enum disk_io_mode {
  */
 int disk_io_open(const char *path, const char *udid, enum disk_io_mode mode, struct disk_io **out_io, char *out_reason);
 void disk_io_close(struct disk_io *io); /* NULL is allowed */
-/* 0 or -errno; the end of the disk is -EIO. */
+/* 0 or -errno; the end of the disk is -EIO. If only one block of the label can be read, the other reads as zeroes (D3). */
 int disk_io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out);
 int disk_io_write(struct disk_io *io, uint64_t block, size_t blocks, const uint8_t *data);
 int disk_io_punch(struct disk_io *io, uint64_t block, size_t blocks);

@@ -334,11 +334,44 @@ static int image_content(struct copy_image *image, const struct copy_reader *rea
 	return rc == 0 ? 0 : image_fail(out_reason, rc, "cannot read the %s: %s", what, vx_strerror(rc));
 }
 
-int copy_image_read(const struct copy_reader *reader, const char *dgid, const char *diskid,
+/* D21: reads through the reader of a disk, and gives damaged blocks for those that a disk with a readable label cannot read. */
+struct patcher {
+	const struct copy_reader *disk;
+	bool has_patched;
+};
+
+static int patcher_read(void *ctx, uint32_t block, uint32_t count, uint8_t *out)
+{
+	_Alignas(VX_BLOCK) uint8_t label[LABEL_BLOCKS * VX_BLOCK];
+	struct patcher *patcher = ctx;
+	const struct copy_reader *disk = patcher->disk;
+	const int rc = disk->read(disk->ctx, block, count, out);
+
+	if ((rc != -EIO && rc != -ENODATA) || LIFE_MUTANT(D21_UNREADABLE) || disk->read(disk->ctx, 0, LABEL_BLOCKS, label) != 0) {
+		return rc;
+	}
+	patcher->has_patched = true;
+	memset(out, 0xff, (size_t)count * VX_BLOCK);
+	if (block != 0) {
+		return 0;
+	}
+	/* The repair must know which of the two headers to write. */
+	memcpy(out, label, sizeof(label));
+	for (uint32_t i = LABEL_BLOCKS; i < count; i++) {
+		if (disk->read(disk->ctx, i, 1, out + (size_t)i * VX_BLOCK) != 0) {
+			memset(out + (size_t)i * VX_BLOCK, 0xff, VX_BLOCK);
+		}
+	}
+	return 0;
+}
+
+int copy_image_read(const struct copy_reader *disk, const char *dgid, const char *diskid,
 		    struct copy_image **out_image, char *out_reason)
 {
 	struct copy_image *image = calloc(1, sizeof(*image));
 	uint8_t *blocks = aligned_alloc(VX_BLOCK, (HEAD_BLOCKS + 2) * VX_BLOCK);
+	struct patcher patcher = { .disk = disk };
+	const struct copy_reader *reader = &(struct copy_reader){ .read = patcher_read, .ctx = &patcher };
 	int rc = -ENOMEM;
 
 	if (image == NULL || blocks == NULL) {
@@ -348,6 +381,9 @@ int copy_image_read(const struct copy_reader *reader, const char *dgid, const ch
 		rc = image_label(image, reader, dgid, diskid, blocks, out_reason);
 		if (rc == 0) {
 			rc = image_content(image, reader, dgid, blocks, out_reason);
+		}
+		if (patcher.has_patched) { /* The error may pass, so it never counts as a torn write. */
+			image->damage = "a part of it cannot be read";
 		}
 	}
 	free(blocks);

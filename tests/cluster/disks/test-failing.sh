@@ -22,12 +22,11 @@ has_problem() {	# has_problem ID
 	on b sh -c 'vxstatus --json || true' | jq -e --arg id "$1" '.problems | any(.id == $id)'
 }
 
-# Sector 136 of the second column is sector 392 of the stripe.
-column_spoil() {
+subdisk_spoil() {	# subdisk_spoil RECORD SECTOR: of its first subdisk
 	local disk sector
 
-	read -r disk sector < <(on a vxprint -g data -ht wide-L02 | awk '$1 == "sd" { print $4, $5; exit }')
-	lab disk-bad "$disk" $((PRIVATE_SECTORS + sector + 136)) 8
+	read -r disk sector < <(on a vxprint -g data -ht "$1" | awk '$1 == "sd" { print $4, $5; exit }')
+	lab disk-bad "$disk" $((PRIVATE_SECTORS + sector + $2)) 8
 }
 
 is_redundant() {
@@ -59,10 +58,20 @@ check "it is written again" on b dd if="$WORK/data" of=$V bs=4k skip=$BAD_BLOCK 
 check "... and the other node reads the whole volume" on a cmp $V "$WORK/data"
 check "... which lists nothing any more" not has_problem volume.unreadable
 
+echo "# a returning mirror keeps its version of such a sector"
+check "a mirror misses a write next to it" on a sh -ec "vxassist -g data make back 4m layout=mirror logtype=drl d3 d4
+	dd if=$WORK/data of=${V%/*}/back bs=1M oflag=direct conv=notrunc; vxplex -g data det back-02
+	dd if=$WORK/data of=${V%/*}/back bs=4k count=1 seek=$((BAD_BLOCK + 1)) oflag=direct conv=notrunc"
+inject "it goes bad on the other mirror" subdisk_spoil back-01 $((8 * BAD_BLOCK))
+check "the mirror is attached" on a vxplex -g data att back back-02
+check "... and the sector counts as lost" has_problem volume.unreadable
+check "... but can be dumped" cmp <(on a vxplex -g data dump back-02 $((8 * BAD_BLOCK)) 8) <(dd if="$WORK/data" bs=4k skip=$BAD_BLOCK count=1 status=none)
+check "the volume is removed" eval 'on a sh -ec "vxassist -g data remove volume back; vxedit -g data set failing=off d3 d4" && lab disk-heal all d3 && lab disk-heal all d4'
+
 echo "# the last good copy of a sector"
 check "a volume gets a snapshot" on a sh -ec "vxassist -g data make vol2 4m d3; vxsnap -g data addmir vol2 d4
 	vxsnap -g data make source=vol2/newvol=snap"
-inject "a sector of the origin goes bad" lab disk-bad d3 $((PRIVATE_SECTORS + 8 * BAD_BLOCK))
+inject "a sector of the origin goes bad" subdisk_spoil vol2-01 $((8 * BAD_BLOCK))
 check "the snapshot is not refreshed" fails_with 'V-80-1-1684 .* disk d3 ' b vxsnap -g data refresh snap
 check "... but the origin is restored from it" on b vxsnap -g data restore vol2 source=snap destroy=yes
 check "the volume is removed" eval 'on a vxassist -g data remove volume vol2 && lab disk-heal all d3'
@@ -72,8 +81,9 @@ check "... and the failing one goes first" on a sh -ec "vxassist -g data remove 
 check "a move to a failing disk that the command names ends, although the other mirror is on one too" on a sh -ec "
 	vxassist -g data make moved 1m layout=mirror,nolog init=zero d1 d2; vxedit -g data set failing=on d4
 	timeout 20 vxassist -g data move moved !d2 d4; vxassist -g data remove volume moved; vxedit -g data set failing=off d4"
+# Sector 136 of the second column is sector 392 of the stripe.
 check "a layered volume loses a block in its second column" eval "on a sh -ec 'vxassist -g data make wide 4m \
-	layout=stripe-mirror,nolog ncol=2 stripeunit=64k init=zero d1 d2 d3 d4; vxassist -g data remove mirror wide' && column_spoil"
+	layout=stripe-mirror,nolog ncol=2 stripeunit=64k init=zero d1 d2 d3 d4; vxassist -g data remove mirror wide' && subdisk_spoil wide-L02 136"
 check "it is mirrored again" on a vxassist -g data mirror wide d1 d2 d3 d4
 check "the status gives the sectors of the whole volume" output_has 'data/wide has lost .*: 392\+8\.' on a sh -c 'vxstatus || true'
 check "... which are those that fail" not on b dd if=/dev/vx/rdsk/data/wide of=/dev/null bs=4k skip=49 count=1 iflag=direct
