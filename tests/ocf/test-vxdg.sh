@@ -156,7 +156,9 @@ volumes_left() {
 	case $reason in
 	*vol4*) echo "$reason"; return 1 ;;
 	esac
+	: >"$FAKE/calls"
 	OCF_CHECK_LEVEL=10 run vxdg monitor 190 "volume vol1 is not started" || return
+	called "vxvol -g data start vol1" && not_called "start vol3" || return
 	OCF_CHECK_LEVEL=10 OCF_RESKEY_io_test=vol2 run vxdg monitor 190 "volume vol1 is not started" || return
 	grep -F -- "--read=vol2 --except vol1 vol2 vol3 " "$FAKE/calls" || return
 	stopped vol3 vol4
