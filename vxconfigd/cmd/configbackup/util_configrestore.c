@@ -84,6 +84,11 @@ static void restore_print(const struct restoration *restoration, const Vx__Reply
 		if (item->record->kind_case == VX__RECORD__KIND_VOL && item->owner[0] == '\0') {
 			table_cell(table, "%s", item->record->vol->name);
 			table_cell(table, "%" PRIu64, item->record->vol->len);
+			if (item->record->vol->link != NULL) { /* V138 */
+				table_cell(table, "lost");
+				table_cell(table, "a backup lacks the state of an instant snapshot "
+						  "or of a restore from one");
+			}
 			table_end_row(table);
 		}
 	}

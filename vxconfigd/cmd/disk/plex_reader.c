@@ -8,6 +8,7 @@
 #include <sys/param.h>
 #include <unistd.h>
 
+#include "base/format/remote_path.h"
 #include "base/model/volume.h"
 #include "vxconfigd/cmd/cli/client.h"
 #include "vxconfigd/cmd/cli/requests.h"
@@ -62,6 +63,9 @@ static int disk_open(struct plex_reader *reader, size_t index)
 		if (strcmp(group->path[i]->diskid, dm->diskid) == 0) {
 			const char *path = group->path[i]->path;
 
+			if (path_is_remote(path)) {
+				return -EREMOTE;
+			}
 			reader->fd[index] = open(path, O_RDONLY | O_DIRECT | O_CLOEXEC);
 			if (reader->fd[index] < 0 && errno == EINVAL) {
 				/* It is an image on a file system without direct I/O. */

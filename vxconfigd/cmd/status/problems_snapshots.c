@@ -16,8 +16,12 @@ void judge_snapshot(struct judge *judge, const struct json_object *snapshot)
 		problem(judge, WARNING, "snapshot.invalid", snapshot,
 			"Snapshot %s/%s is invalid: %s.", group, name,
 			fact_text(snapshot, "reason"));
-		remedy(judge, "vxsnap -g %s refresh %s; or: vxedit -g %s -rf rm %s", group, name,
-		       group, name);
+		if (fact_is(snapshot, "type", "spaceopt") && fact_is(snapshot, "cache", "")) {
+			remedy(judge, "It has lost its cache: vxedit -g %s -rf rm %s", group, name);
+		} else {
+			remedy(judge, "vxsnap -g %s refresh %s; or: vxedit -g %s -rf rm %s", group,
+			       name, group, name);
+		}
 	} else if (fact_is(snapshot, "state", "unreachable")) {
 		problem(judge, WARNING, "snapshot.unreachable", snapshot,
 			"Snapshot %s/%s cannot be read: %s.", group, name,
