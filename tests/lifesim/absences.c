@@ -37,6 +37,7 @@ struct writes {
 	uint64_t ahead_us[REGIONS_MAX]; /* ... and when it may last have been marked ahead (V181) */
 	bool has_damaged_log;		/* A fault has left a block of its log invalid. */
 	uint64_t settled_us;		/* when it was last seen in sync, long after any fault */
+	uint64_t converted_us;		/* when it became a subvolume */
 	bool may_differ; /* Since then its logs may have been told that all of it is dirty. */
 };
 
@@ -78,8 +79,8 @@ static bool volume_was_in_sync(const Vx__Vol *vol, const struct volconf *conf)
 
 static void settled_note(struct writes *writes, const struct volconf *conf)
 {
-	if (world.now_us < writes->settled_us + SECONDS || model.config == NULL ||
-	    !model_has_group(conf->dgid) || conf->written != conf->plexes ||
+	if (world.now_us < MAX(writes->settled_us, writes->converted_us) + SECONDS ||
+	    model.config == NULL || !model_has_group(conf->dgid) || conf->written != conf->plexes ||
 	    !faults_are_absent_since(world.now_us - MIN(world.now_us, CALM_US)) ||
 	    shell_may_act(faults.utility)) {
 		return;
@@ -245,7 +246,7 @@ static void volume_follow(const Vx__Config *before, const Vx__Config *after, con
 		(shell_may_act(faults.utility) && !proto_equal(vol, old));
 	if (old == NULL &&
 	    vol->upper_rid != 0) { /* The marks of a conversion are yet to be recovered. */
-		writes_of(vol->rid)->settled_us = world.now_us;
+		writes_of(vol->rid)->converted_us = world.now_us;
 	}
 }
 

@@ -357,21 +357,23 @@ static int patcher_read(void *ctx, uint32_t block, uint32_t count, uint8_t *out)
 	}
 	/* The repair must know which of the two headers to write. */
 	memcpy(out, label, sizeof(label));
-	for (uint32_t i = LABEL_BLOCKS; i < count; i++) {
-		if (disk->read(disk->ctx, i, 1, out + (size_t)i * VX_BLOCK) != 0) {
-			memset(out + (size_t)i * VX_BLOCK, 0xff, VX_BLOCK);
+	for (uint32_t i = LABEL_BLOCKS, lost = 0; i < count; i++) {
+		if (disk->read(disk->ctx, i, 1, out + (size_t)i * VX_BLOCK) == 0) {
+			continue;
 		}
+		if (++lost > 1) { /* That is a failing disk, and no bad sector. */
+			return rc;
+		}
+		memset(out + (size_t)i * VX_BLOCK, 0xff, VX_BLOCK);
 	}
 	return 0;
 }
 
-int copy_image_read(const struct copy_reader *disk, const char *dgid, const char *diskid,
+int copy_image_read(const struct copy_reader *reader, const char *dgid, const char *diskid,
 		    struct copy_image **out_image, char *out_reason)
 {
 	struct copy_image *image = calloc(1, sizeof(*image));
 	uint8_t *blocks = aligned_alloc(VX_BLOCK, (HEAD_BLOCKS + 2) * VX_BLOCK);
-	struct patcher patcher = { .disk = disk };
-	const struct copy_reader *reader = &(struct copy_reader){ .read = patcher_read, .ctx = &patcher };
 	int rc = -ENOMEM;
 
 	if (image == NULL || blocks == NULL) {
@@ -382,9 +384,6 @@ int copy_image_read(const struct copy_reader *disk, const char *dgid, const char
 		if (rc == 0) {
 			rc = image_content(image, reader, dgid, blocks, out_reason);
 		}
-		if (patcher.has_patched) { /* The error may pass, so it never counts as a torn write. */
-			image->damage = "a part of it cannot be read";
-		}
 	}
 	free(blocks);
 	if (rc != 0) {
@@ -393,6 +392,18 @@ int copy_image_read(const struct copy_reader *disk, const char *dgid, const char
 	}
 	*out_image = image;
 	return 0;
+}
+
+int copy_image_read_to_repair(const struct copy_reader *reader, const char *dgid, const char *diskid,
+			      struct copy_image **out_image, char *out_reason)
+{
+	struct patcher patcher = { .disk = reader };
+	const int rc = copy_image_read(&(struct copy_reader){ patcher_read, &patcher }, dgid, diskid, out_image, out_reason);
+
+	if (rc == 0 && patcher.has_patched) { /* The error may pass, so it never counts as a torn write. */
+		(*out_image)->damage = "a part of it cannot be read";
+	}
+	return rc;
 }
 
 void copy_image_free(struct copy_image *image)

@@ -62,6 +62,9 @@ struct copy_image {
  */
 int copy_image_read(const struct copy_reader *reader, const char *dgid, const char *diskid,
 		    struct copy_image **out_image, char *out_reason);
+/* D21: the same, but a bad sector gives a damaged image, which may lack the newest content. */
+int copy_image_read_to_repair(const struct copy_reader *reader, const char *dgid, const char *diskid,
+			      struct copy_image **out_image, char *out_reason);
 void copy_image_free(struct copy_image *image);
 
 /* Writes in order, a flush after each. data is aligned. */

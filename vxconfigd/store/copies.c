@@ -342,7 +342,7 @@ static void job_run(struct worker_job *base)
 	} else if (job->error == 0) {
 		struct copy_reader reader = { job_read_blocks, job->io };
 
-		job->error = copy_image_read(&reader, job->dgid, job->diskid, &job->image, job->reason);
+		job->error = copy_image_read_to_repair(&reader, job->dgid, job->diskid, &job->image, job->reason);
 	}
 	if (job->error != 0) {
 		disk_io_close(job->io); /* the next one opens it afresh */
