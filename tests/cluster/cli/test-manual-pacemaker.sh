@@ -48,7 +48,11 @@ check "c joins" all_joined
 check "... and has the group off" has_mode c off
 check "the group is imported again" at b 'vxdg deport data; vxdg -s import data'
 check "... and is off" has_mode b off
-check "without its resource it is active after an import" at a 'pcs resource delete vxdg-data; vxdg deport data; vxdg -s import data'
+check "its resource is deleted" at a 'pcs resource delete vxdg-data'
+for node in a b c; do
+	wait_for 30 "... which $node learns when Pacemaker has saved that" not at $node 'grep -x data /run/vxha/managed.groups'
+done
+check "it is active after an import" at a 'vxdg deport data; vxdg -s import data'
 check "... on all nodes" has_mode c shared-write
 
 echo "# a private group with a file system and an address"
