@@ -9,6 +9,7 @@ initramfs_begin() {
 	ln -s bin "$1/sbin"
 	cp -t "$1/bin" /bin/busybox /sbin/modprobe "${@:2}"
 	ldd "$1"/bin/* | awk '/^\t/ && $(NF - 1) ~ /^\// { print $(NF - 1) }' | sort -u | xargs cp -L --parents -t "$1"
+	cp --parents -t "$1" /etc/ld.so.cache # A newer compiler has its libraries outside the standard directories.
 }
 
 # initramfs_add_modules ROOT KERNEL-DIRECTORY MODULE...
