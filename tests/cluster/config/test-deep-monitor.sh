@@ -32,6 +32,7 @@ overwrite() {	# overwrite VOLUME MIB
 }
 
 lab_start 2 --disks 5 --size 64 --array
+setting outage_wait_s 30 # A read of the mirror waits that long for its last up-to-date plex.
 for node in $NODES; do
 	check "$node starts its daemons" daemons_start "$node"
 	check "$node joins" on "$node" vxclustadm startnode
