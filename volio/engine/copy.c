@@ -132,17 +132,21 @@ static bool copy_writes_source(const struct copy_job *job)
 	return (targets & 1) != 0;
 }
 
+/* V24: the only source is rescued also if its disk refuses the flush. V11 remembers that. */
+static void copy_excuse_source(struct io_request *request)
+{
+	if (request->vio->conf->plexes == 1 && !copy_writes_source(((struct copy_piece *)request)->job) && !LIFE_MUTANT(V24_RESCUE)) {
+		request->failed &= ~1u;
+	}
+}
+
 static void copy_flushed(struct io_request *request)
 {
 	struct copy_piece *piece = (struct copy_piece *)request;
 	struct copy_job *job = piece->job;
 	struct lane *lane = job->call.lane;
-	const struct volconf *conf = request->vio->conf;
 
-	/* V24: the only source is rescued also if its disk refuses the flush. V11 remembers that. */
-	if (conf->plexes == 1 && !copy_writes_source(job) && !LIFE_MUTANT(V24_RESCUE)) {
-		request->failed &= ~1u;
-	}
+	copy_excuse_source(request);
 	copy_tell(request);
 	job->error = request->failed != 0 ? request->error : 0;
 	copy_piece_free(lane->copy, piece);
@@ -351,6 +355,12 @@ static uint32_t copy_targets_to_zero(const struct io_request *request, uint32_t 
 	return targets;
 }
 
+static void copy_skipped(struct io_request *request)
+{
+	copy_excuse_source(request);
+	copy_written(request);
+}
+
 static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 {
 	struct io_request *request = &piece->request;
@@ -397,7 +407,8 @@ static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 		request->next = copy_written;
 		if (request->plexes == 0) { /* The piece still has to end from the ring, and may be the one that flushes. */
 			request->kind = IO_FLUSH;
-			request->plexes = extent->targets;
+			request->cursor = request->end; /* by which a wait for legs knows a flush */
+			request->next = copy_skipped;
 			legs_flush(request);
 			return;
 		}
