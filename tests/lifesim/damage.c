@@ -28,7 +28,7 @@ bool damage_spares_disks(const Vx__Config *config, const Vx__Vol *vol)
 		const Vx__Vol *part = config_vol_rid(config, plex->vol_rid);
 
 		if (part != NULL && (part->rid == vol->rid || part->upper_rid == vol->rid) &&
-		    !plex_is_on(config, plex, disk_is_sound)) {
+		    !damage_spares_plex(config, plex)) {
 			return false;
 		}
 	}

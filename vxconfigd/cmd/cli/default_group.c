@@ -294,21 +294,31 @@ static int apply_needed(const struct client *client, const struct command *comma
 	return exit_code;
 }
 
-/* A command that searches all groups by itself prefers the object in the default group. */
-static int apply_optional(const struct client *client, const struct command *command,
-			  const char *group)
+static int group_has_operand(const struct client *client, const Vx__Request *request,
+			     const char *group, const char *operand, bool *out_has)
 {
-	Vx__Request *request = command_request(command);
 	char name[VX_WORD_MAX + 1];
 	Vx__Reply *groups = NULL;
 	int exit_code = default_group_list(client, request->tool, &groups);
 	const Vx__Config *config = exit_code == 0 ? default_group_config(groups, group) : NULL;
 
-	operand_object(request->operand[0], name);
-	if (config != NULL && stat_select_type(config, name) != 0) {
+	operand_object(operand, name);
+	*out_has = config != NULL && stat_select_type(config, name) != 0;
+	proto_free(groups);
+	return exit_code;
+}
+
+/* A command that searches all groups by itself prefers the object in the default group. */
+static int apply_optional(const struct client *client, const struct command *command,
+			  const char *group)
+{
+	Vx__Request *request = command_request(command);
+	bool has = false;
+	int exit_code = group_has_operand(client, request, group, request->operand[0], &has);
+
+	if (has) {
 		proto_string_set(&request->group, group);
 	}
-	proto_free(groups);
 	return exit_code;
 }
 
@@ -336,7 +346,7 @@ static int check_bare_operands(const struct client *client, const struct command
 	const Vx__Request *request = command_request(command);
 	const size_t first = operand_first_object(command);
 	char group[DEFAULT_GROUP_SIZE] = "", name[VX_WORD_MAX + 1], both[VX_REASON_MAX];
-	Vx__Reply *groups = NULL;
+	bool has = false;
 	int exit_code = first < command_bare_operands(command)
 				? default_group_get(request->tool, false, client->err, group)
 				: 0;
@@ -344,17 +354,13 @@ static int check_bare_operands(const struct client *client, const struct command
 	if (exit_code != 0 || group[0] == '\0' || strcmp(group, request->group) == 0) {
 		return exit_code;
 	}
-	exit_code = default_group_list(client, request->tool, &groups);
-
-	const Vx__Config *config = exit_code == 0 ? default_group_config(groups, group) : NULL;
-
-	operand_object(request->operand[first], name);
-	if (config != NULL && stat_select_type(config, name) != 0) {
-		snprintf(both, sizeof(both), "%s, %s", group, request->group);
-		exit_code = complain(client->err, request->tool, SAY_GROUP_AMBIGUOUS, name, both);
+	exit_code = group_has_operand(client, request, group, request->operand[first], &has);
+	if (!has) {
+		return exit_code;
 	}
-	proto_free(groups);
-	return exit_code;
+	operand_object(request->operand[first], name);
+	snprintf(both, sizeof(both), "%s, %s", group, request->group);
+	return complain(client->err, request->tool, SAY_GROUP_AMBIGUOUS, name, both);
 }
 
 int default_group_apply(const struct client *client, const struct command *command)
