@@ -32,10 +32,12 @@ killed() {
 }
 
 # R11: vxclustd of a slave hangs, which nobody sees until the other slave dies: its HELLO is missing.
+# With real-time priority its own vxiod would kill it at about the same time (R29), which test-mute.sh shows.
 hung_vxclustd() {
 	local master hung dead
 	master=$(master_node) hung=$(slave_nodes | head -n 1) dead=$(slave_nodes | tail -n 1)
 	writers_run
+	check "vxclustd on $hung loses its real-time priority" on "$hung" chrt --other --pid 0 "$(daemon_pid "$hung" vxclustd)"
 	inject "vxclustd on $hung hangs" lab pause "$hung" vxclustd
 	check "$dead loses its power" lab crash "$dead"
 	wait_for 60 "$master found out who hangs" daemon_logged "$master" vxclustd "hangs: no word of its vxclustd"
