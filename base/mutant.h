@@ -450,6 +450,7 @@
 	X(V143_COPY, "a cache grows while one of its plexes is being attached or moved") \
 	X(V55_ANEW, "a volume that has had an error of its own waits for the end of a later outage") \
 	X(V143_FAILING, "a cache grows on its failing disk if no other disk may take it") \
+	X(V143_COLUMN, "a column grows on a disk that it shares with another column") \
 	X(V143_MISSING, "a detached plex grows on its missing disk") \
 	X(V143_SITE, "a new volume gets its mirror at a missing site later") \
 	X(V141_STORE, "an implicit cache or a map volume gets the mirrors of its owner") \

@@ -7,17 +7,20 @@
 #include <sys/param.h>
 
 #include "base/errors.h"
+#include "base/mutant.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/move_select.h"
 
 /*
  * Sets has_data on the disks of the column, and bars those of the volume's other columns and
  * mirrors by has_log. Counts the subdisks of the plex, and returns the last one of the column.
+ * V143: a disk that the column shares with another column already is not barred by that one.
  */
 static const Vx__Sd *more_note_disks(const Vx__Config *config, const struct allocate_more *want,
 				     struct pool *pool, size_t *out_subdisks)
 {
 	const Vx__Sd *last = NULL;
+	bool has_other_column[VX_DISKS_MAX] = { false };
 
 	for_each_subdisk (sd, config) {
 		const Vx__Plex *plex = subdisk_plex(config, sd);
@@ -35,9 +38,14 @@ static const Vx__Sd *more_note_disks(const Vx__Config *config, const struct allo
 		for (size_t d = 0; d < pool->disk_count && (own || other); d++) {
 			if (pool->disk[d].dm->rid == sd->dm_rid) {
 				pool->disk[d].has_data |= own;
-				pool->disk[d].has_log |= other;
+				pool->disk[d].has_log |= other && plex->rid != want->plex->rid;
+				has_other_column[d] |= other && plex->rid == want->plex->rid;
 			}
 		}
+	}
+	for (size_t d = 0; d < pool->disk_count; d++) {
+		pool->disk[d].has_log |= has_other_column[d] &&
+					 (!pool->disk[d].has_data || LIFE_MUTANT(V143_COLUMN));
 	}
 	return last;
 }
