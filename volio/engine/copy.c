@@ -342,19 +342,6 @@ static void compare_read(struct io_request *request)
 	legs_run(request);
 }
 
-/* V98: a returning mirror may have the last version of a lost sector. Other targets have another volume's data there. */
-static uint32_t copy_targets_to_zero(const struct io_request *request, uint32_t targets)
-{
-	const struct volconf *conf = request->vio->conf;
-
-	for (uint32_t i = conf->plexes; i < conf->written; i++) {
-		if (conf->plex[i].since != 0 && request->end <= conf->plex[i].lacks_from) {
-			targets &= ~(1u << i);
-		}
-	}
-	return targets;
-}
-
 static void copy_skipped(struct io_request *request)
 {
 	copy_excuse_source(request);
@@ -401,17 +388,12 @@ static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 		request->plexes = extent->targets;
 		request->next = copy_written;
 	} else if (run.is_unreadable && job->differs == NULL) {
-		memset(request->buffer, 0, request->length);
-		request->kind = IO_WRITE;
-		request->plexes = copy_targets_to_zero(request, extent->targets);
-		request->next = copy_written;
-		if (request->plexes == 0) { /* The piece still has to end from the ring, and may be the one that flushes. */
-			request->kind = IO_FLUSH;
-			request->cursor = request->end; /* by which a wait for legs knows a flush */
-			request->next = copy_skipped;
-			legs_flush(request);
-			return;
-		}
+		/* V98: a target may have the last version of a lost sector. The piece still has to end from the ring. */
+		request->kind = IO_FLUSH;
+		request->cursor = request->end; /* by which a wait for legs knows a flush */
+		request->next = copy_skipped;
+		legs_flush(request);
+		return;
 	}
 	legs_run(request);
 }

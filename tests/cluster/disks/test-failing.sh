@@ -58,15 +58,17 @@ check "it is written again" on b dd if="$WORK/data" of=$V bs=4k skip=$BAD_BLOCK 
 check "... and the other node reads the whole volume" on a cmp $V "$WORK/data"
 check "... which lists nothing any more" not has_problem volume.unreadable
 
-echo "# a returning mirror keeps its version of such a sector"
-check "a mirror misses a write next to it" on a sh -ec "vxassist -g data make back 4m layout=mirror logtype=drl d3 d4
-	dd if=$WORK/data of=${V%/*}/back bs=1M oflag=direct conv=notrunc; vxplex -g data det back-02
-	dd if=$WORK/data of=${V%/*}/back bs=4k count=1 seek=$((BAD_BLOCK + 1)) oflag=direct conv=notrunc"
-inject "it goes bad on the other mirror" subdisk_spoil back-01 $((8 * BAD_BLOCK))
-check "the mirror is attached" on a vxplex -g data att back back-02
-check "... and the sector counts as lost" has_problem volume.unreadable
-check "... but can be dumped" cmp <(on a vxplex -g data dump back-02 $((8 * BAD_BLOCK)) 8) <(dd if="$WORK/data" bs=4k skip=$BAD_BLOCK count=1 status=none)
-check "the volume is removed" eval 'on a sh -ec "vxassist -g data remove volume back; vxedit -g data set failing=off d3 d4" && lab disk-heal all d3 && lab disk-heal all d4'
+for layout in mirror,log mirror,nolog; do
+	echo "# a returning mirror keeps its version of such a sector (layout=$layout)"
+	check "a mirror misses a write next to it" on a sh -ec "vxassist -g data make back 4m layout=$layout d3 d4
+		dd if=$WORK/data of=${V%/*}/back bs=1M oflag=direct conv=notrunc; vxplex -g data det back-02
+		dd if=$WORK/data of=${V%/*}/back bs=4k count=1 seek=$((BAD_BLOCK + 1)) oflag=direct conv=notrunc"
+	inject "it goes bad on the other mirror" subdisk_spoil back-01 $((8 * BAD_BLOCK))
+	check "the mirror is attached" on a vxplex -g data att back back-02
+	check "... and the sector counts as lost" has_problem volume.unreadable
+	check "... but can be dumped" cmp <(on a vxplex -g data dump back-02 $((8 * BAD_BLOCK)) 8) <(dd if="$WORK/data" bs=4k skip=$BAD_BLOCK count=1 status=none)
+	check "the volume is removed" eval 'on a sh -ec "vxassist -g data remove volume back; vxedit -g data set failing=off d3 d4" && lab disk-heal all d3 && lab disk-heal all d4'
+done
 
 echo "# the last good copy of a sector"
 check "a volume gets a snapshot" on a sh -ec "vxassist -g data make vol2 4m d3; vxsnap -g data addmir vol2 d4
