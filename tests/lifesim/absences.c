@@ -44,11 +44,12 @@ struct writes {
 /* It lasts until the plex is up to date again. */
 struct absence {
 	SLIST_ENTRY(absence) link;
-	uint64_t plex_rid;  /* 0: it has ended */
-	uint64_t since_us;  /* FOREVER: its host has not left in order. */
-	uint64_t marked_us; /* A fault may add all that was written since then. */
-	bool lacks_log;	    /* A host with an up-to-date mirror had no log. */
-	bool was_changed;   /* by a command, a relocation or the growth of a cache */
+	uint64_t plex_rid;   /* 0: it has ended */
+	uint64_t since_us;   /* FOREVER: its host has not left in order. */
+	uint64_t marked_us;  /* A fault may add all that was written since then. */
+	uint64_t blank_from; /* V116: from this byte on it lacks the zeroes of new space. */
+	bool lacks_log;	     /* A host with an up-to-date mirror had no log. */
+	bool was_changed;    /* by a command, a relocation or the growth of a cache */
 };
 
 static SLIST_HEAD(, writes) all_writes;
@@ -193,6 +194,8 @@ static void absence_begin(const Vx__Config *before, const Vx__Vol *vol, const Vx
 	*absence = (struct absence){ .plex_rid = plex->rid,
 				     .since_us = since_us,
 				     .marked_us = marked_since_us(writes_of(vol->rid)),
+				     .blank_from = vol->blank != 0 ? vol->blank_from * VX_SECTOR
+								   : UINT64_MAX,
 				     .lacks_log = !mirrors_have_logs(before, vol) };
 	SLIST_INSERT_HEAD(&absences, absence, link);
 }
@@ -283,7 +286,7 @@ static void attach_check(const struct volconf *conf, const struct volconf_plex *
 	const struct absence *absence = absence_of(plex->rid);
 	const struct writes *writes = writes_of(conf->rid);
 
-	if (absence == NULL) {
+	if (absence == NULL || (region + 1) * REGION_BYTES > absence->blank_from) {
 		return;
 	}
 

@@ -202,7 +202,7 @@ static int range_transfer(const struct access *range)
 			    volume->vol->name, range->first, range->count, error);
 	}
 	cuts_on_result(volume, began_us, error);
-	fencings_on_result(volume, began_us, error);
+	fencings_on_result(volume, range->kind, began_us, error);
 	/* V11: a flush that has failed is not repeated. */
 	if (range->kind != IO_FLUSH && faults_since(1u << FAULT_outage, began_us) &&
 	    !faults_have_long_outage() && volume->present && generation == volume->generation) {

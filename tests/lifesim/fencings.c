@@ -41,6 +41,7 @@ static struct trial {
 		*holder; /* The holder has opened the first volume exclusively, or is NULL. */
 	bool is_split, is_idle;
 	bool has_failed_disk;
+	bool has_outage;
 	unsigned int lone_disk; /* the bit of a disk that fails alone, or 0 */
 	uint64_t began_us;	/* 0: no step runs */
 } trial;
@@ -324,12 +325,14 @@ static void trial_load(uint64_t for_us)
 	thread_sleep(until_us > world.now_us ? until_us - world.now_us : 0);
 }
 
-void fencings_on_result(const struct model_volume *volume, uint64_t began_us, int error)
+void fencings_on_result(const struct model_volume *volume, enum io_kind kind, uint64_t began_us,
+			int error)
 {
+	const unsigned int disks = kind == IO_FLUSH && trial.has_outage ? ~0u : trial.lone_disk;
+
 	for (size_t i = 0; trial.began_us != 0 && i < trial.count; i++) {
 		if (trial.volume[i] == volume && began_us >= trial.began_us && error == -EIO &&
-		    !exempts(ONLY_DISK,
-			     damage_takes_data(volume->records, volume->vol, trial.lone_disk))) {
+		    !exempts(ONLY_DISK, damage_takes_data(volume->records, volume->vol, disks))) {
 			world_fail("GO_ON the I/O of %s fails on %s during a fencing",
 				   volume->vol->name, world.running->host->node);
 		}
@@ -342,6 +345,7 @@ static void trial_add_trouble(enum trouble trouble, uint64_t for_us)
 	struct host *second = &world.host[(trial.lost->index + 1) % world.host_count];
 
 	trial.has_failed_disk = trouble != TROUBLE_NONE && trouble != TROUBLE_HOST;
+	trial.has_outage = trouble == TROUBLE_OUTAGE;
 	trial.lone_disk = trouble == TROUBLE_DISK || trouble == TROUBLE_ARRAY ? 1u << disk : 0;
 	if (trouble == TROUBLE_DISK) {
 		faults_cut_disk(&san.disk[disk], for_us);

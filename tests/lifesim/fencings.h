@@ -4,8 +4,10 @@
 #define VX_TESTS_LIFESIM_FENCINGS_H
 
 #include "tests/lifesim/model.h"
+#include "volio/engine/vio.h"
 
 /* A request of an application has ended. */
-void fencings_on_result(const struct model_volume *volume, uint64_t began_us, int error);
+void fencings_on_result(const struct model_volume *volume, enum io_kind kind, uint64_t began_us,
+			int error);
 
 #endif

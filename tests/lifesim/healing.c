@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/model/new_space.h"
 #include "tests/lifesim/copies.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
@@ -77,14 +78,16 @@ static bool disk_is_readable(const struct san_disk *disk)
 	return disk_is_usable(disk) && disk->bad_offset == 0;
 }
 
-/* Zeroes go to the source too: those of a whole volume (V91), and those of new space (V116). */
+/* Zeroes go to the source too: those of a whole volume (V91), and of new space (V116, V240). */
 static bool attach_can_end(const Vx__Config *config, const Vx__Vol *vol, const Vx__Plex *plex)
 {
+	const bool has_new_space = vol->blank != 0 || volume_awaits_pass(config, vol);
+
 	return plex_is_attaching(plex) && !vol->sync_paused && vol->zeroing == 0 &&
 	       plex_is_on(config, plex, disk_is_healthy) &&
 	       !exempts(NO_HEALTHY_SOURCE,
-			!volume_has_source_on(
-				config, vol, vol->blank != 0 ? disk_is_healthy : disk_is_readable));
+			!volume_has_source_on(config, vol,
+					      has_new_space ? disk_is_healthy : disk_is_readable));
 }
 
 /* V153: a site comes back as a whole, and only while the other one can be read. */
