@@ -406,7 +406,7 @@ static int configd_begin(struct configd_main *main_state, const struct configd_o
 
 int main(int argc, char **argv)
 {
-	struct configd_options options = { false };
+	struct configd_options options = { 0 };
 	int rc = configd_parse(argc, argv, &options);
 	struct configd_main *main_state;
 

@@ -29,11 +29,11 @@ if [ $# = 0 ]; then
 fi
 system_read "$1"
 system_skip_unless_possible
-check "$system: the programs build without a warning" $HERE/build "$system" -s programs || exit 1
+check "$system: the programs build without a warning" $HERE/build "$system" -s V=1 programs || exit 1
 [ "$emulator" != - ] || exit 0
 
 status=0
-check "$system: the unit tests of the formats build" $HERE/build "$system" -s "${FORMAT_TESTS[@]/#/$build_dir/tests/}" || exit 1
+check "$system: the unit tests of the formats build" $HERE/build "$system" -s V=1 "${FORMAT_TESTS[@]/#/$build_dir/tests/}" || exit 1
 for name in "${FORMAT_TESTS[@]}"; do
 	check "$system: $name passes" passes_unit_test "$name" || status=1
 done
