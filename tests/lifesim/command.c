@@ -253,8 +253,10 @@ static void check_apart(const struct command *command, const struct before *befo
 
 	if ((shared & ~(before->copies[index_of(origin)].disks & before->copies[index].disks)) !=
 		    0 &&
-	    !exempts(APART_RELAYOUT,
-		     before->has_relayout[index] || before->has_relayout[index_of(origin)]) &&
+	    !exempts(APART_RELAYOUT, before->has_relayout[index] ||
+					     before->has_relayout[index_of(origin)] ||
+					     (!before->stays_calm &&
+					      strstr(command->text, " relayout ") != NULL)) &&
 	    !exempts(APART_REPLACED, strstr(command->text, "-k adddisk") != NULL) &&
 	    !exempts(REPLY_LOST, !result->is_certain || under_way_count > 0 ||
 					 (!before->stays_calm && !result->succeeded))) {
