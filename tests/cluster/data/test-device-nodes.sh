@@ -34,11 +34,6 @@ mount_is_refused() {	# mount_is_refused NODE PATH: by an error, not by a time-ou
 	[ "$status" = 32 ]
 }
 
-# A lab's /dev has no nodes of loop devices, and other labs may take a free one first.
-mount_through_loop() {	# mount_through_loop NODE FILE
-	on "$1" sh -c "loop=\$(losetup -f | cut -d' ' -f1) && { [ -b \$loop ] || mknod \$loop b 7 \${loop#/dev/loop}; } && mount -o loop=\$loop $2 /mnt"
-}
-
 lab_start 3 --disks 2 --size 512
 for node in $NODES; do
 	check "the daemons of $node start" daemons_start "$node"
@@ -74,15 +69,15 @@ check "it is activated for writing" on b vxdg -g "$GROUP" set activation=sw
 check "... and the mounted device keeps its name" on b test -b "$DSK/fs"
 check "it is unmounted" on b umount /mnt
 wait_for 10 "... and becomes writable" output_has '^0$' on b blockdev --getro "$DSK/fs"
-wait_for 10 "another node mounts the file" mount_through_loop c "$RDSK/fs"
+wait_for 10 "another node mounts the file" on c "$TEST_DIR/loop-mount" "$RDSK/fs" /mnt
 check "... and finds the data" on c sh -c "grep -x first /mnt/file && echo second >/mnt/file"
 check "... which refuses a writer" write_is_refused c "$RDSK/fs"
 check "it is unmounted" on c umount /mnt
 # Like most FUSE file systems, the third names its device and does not claim it.
-for source in "$DSK/fs" "-o loop $RDSK/fs" "-t tmpfs $DSK/fs"; do
-	wait_for 10 "a mount of $source in another namespace refuses a writer, and the log names it" on c sh -ec "mkdir -p /run/private
+for mount in "mount -w $DSK/fs" "$TEST_DIR/loop-mount $RDSK/fs" "mount -w -t tmpfs $DSK/fs"; do
+	wait_for 10 "${mount#"$TEST_DIR/"} in another namespace refuses a writer, and the log names it" on c sh -ec "mkdir -p /run/private
 		: >/run/refusal; grep -c 'mounted at /run/private' /var/log/vxha/vxiod.log >/run/refusals || true
-		unshare -m sh -ec 'mount -w $source /run/private; ! dd if=/dev/null of=$RDSK/fs conv=notrunc 2>/run/refusal'
+		unshare -m sh -ec '$mount /run/private; ! dd if=/dev/null of=$RDSK/fs conv=notrunc 2>/run/refusal'
 		grep 'Text file busy' /run/refusal; [ \$(grep -c 'mounted at /run/private' /var/log/vxha/vxiod.log) -gt \$(cat /run/refusals) ]"
 done
 check "the first node has nothing stale in its cache" on a sh -c "mount $DSK/fs /mnt && grep -x second /mnt/file && umount /mnt"

@@ -21,7 +21,7 @@ at() {	# at NODE VOLUME COMMANDS
 # volumes | the use | how it begins | how it ends
 USES=(
 	'plain sole|a mount|mount $dsk /mnt|umount /mnt'
-	'plain sole|a mount of the file|loop=$(losetup -f); loop=${loop%% *}; rm -f $loop; mknod $loop b 7 ${loop#/dev/loop}; mount -o loop=$loop $rdsk /mnt|umount /mnt'
+	'plain sole|a mount of the file|'"$TEST_DIR"'/loop-mount $rdsk /mnt|umount /mnt'
 	'plain sole|a mount in another namespace|unshare -m sh -c "mount $dsk /mnt && setsid -f sleep 600 >/dev/null 2>&1"|pkill -x sleep'
 	'plain sole|a mount that was detached lazily|mount $dsk /mnt; (cd /mnt; stay); sleep 1; umount -l /mnt|pkill -x sleep'
 	'sole|an open block device|stay <$dsk|pkill -x sleep'
