@@ -12,11 +12,13 @@ used_disks() {
 # A disk without a path holds its I/O for four checks, 20 s. Then the I/O fails, and vxha goes on with the other mirror.
 multipath_settings() {
 	local entry
+	# The mpathpersist of Debian 12 does not find a key in the section "multipaths", and then cannot fence.
+	[ "$FENCE" != scsi ] || printf 'defaults {\n\treservation_key 0x%s\n}\n' "$(reservation_key "$NODE_INDEX")"
 	echo 'multipaths {'
 	for entry in $(used_disks); do
 		printf '\tmultipath {\n\t\twwid %s\n\t\talias %s\n' "${entry#*=}" "${entry%=*}"
 		if [ "$FENCE" = scsi ]; then # A queued write of a fenced node could land late.
-			printf '\t\tno_path_retry fail\n\t\treservation_key 0x%s\n' "$(reservation_key "$NODE_INDEX")"
+			printf '\t\tno_path_retry fail\n'
 		else
 			printf '\t\tno_path_retry 4\n'
 		fi
