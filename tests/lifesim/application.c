@@ -24,6 +24,7 @@
 #define REQUEST_BLOCKS (VX_IO_BYTES / VX_BLOCK)
 
 #define COLLISION_REQUESTS 4
+#define STARVES_US (120 * SECONDS)
 
 struct access {
 	struct model_volume *volume;
@@ -64,6 +65,24 @@ static bool range_is_free(const struct access *range)
 		}
 	}
 	return true;
+}
+
+/* Where each request waits out outage_wait_s, small ones would pass a large one for ever. */
+static void range_await(const struct access *range)
+{
+	const struct process **next = &range->volume->next_user;
+	const uint64_t starves_us = world.now_us + STARVES_US;
+
+	for (;; thread_sleep(200 * MS)) {
+		if (*next != NULL && *next != world.running && (*next)->alive) {
+			continue;
+		}
+		if (range_is_free(range)) {
+			*next = NULL;
+			return;
+		}
+		*next = world.now_us > starves_us ? world.running : NULL;
+	}
 }
 
 static void range_begin(const struct access *range, uint32_t stamp, uint8_t *data)
@@ -175,9 +194,7 @@ static int range_transfer(const struct access *range)
 	};
 	struct model_volume *volume = range->volume;
 
-	while (!range_is_free(range)) {
-		thread_sleep(200 * MS);
-	}
+	range_await(range);
 	if (!volume_has_device(volume, world.running->host)) {
 		return -ENODEV;
 	}
@@ -285,11 +302,16 @@ int application_pass(struct host *host, struct model_volume *volume, bool write)
 	return process->status;
 }
 
-bool application_waits_on(const struct host *host)
+static bool application_has_waited(const struct host *host, uint64_t span_us)
 {
 	const struct process *process = process_find(host, "application");
 
-	return process != NULL && world.now_us > process->began_us + SECONDS;
+	return process != NULL && world.now_us > process->began_us + span_us;
+}
+
+bool application_waits_on(const struct host *host)
+{
+	return application_has_waited(host, SECONDS);
 }
 
 void application_play_open(const struct step *step)
@@ -361,7 +383,8 @@ static void applications_collide(void)
 		(uint32_t)random_below(FOR_APPLICATIONS, around->volume->blocks) / region * region;
 	around->count = region;
 	for (unsigned int i = 0; i < world.host_count * 2; i++) {
-		if (world.host[i / 2].up) {
+		if (world.host[i / 2].up &&
+		    !application_has_waited(&world.host[i / 2], STARVES_US)) {
 			process[i] = process_start(&world.host[i / 2], "application",
 						   collision_main, around);
 		}
