@@ -338,6 +338,7 @@
 	X(T35_STAY, "a partition that was chosen stays, whoever writes") \
 	X(V200_WAIT, "the I/O of a node that is cut off waits") \
 	X(V200_FLUSH, "so does a flush that has not reached its disk") \
+	X(V200_BUFFER, "so does a write whose request has left its other buffer to an earlier read") \
 	X(V200_SNAPSHOT, "a node that is cut off fails no write for the sake of a snapshot") \
 	X(V201_LOSER, "the monitor fails on a node that is cut off") \
 	X(V202_MAPS, "a checkpoint ends with its change maps") \

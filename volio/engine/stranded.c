@@ -74,14 +74,15 @@ static bool stranded_add(struct io_request *request)
 /*
  * A second flush would succeed and mean nothing (V11), unless the first has not reached the disk (V200). A buffer that
  * is overdue is not used again (V54). But the links to two hosts seldom time out together, so a read that was repeated on
- * the second host waits with its other buffer.
+ * the second host waits with its other buffer. So does a write that has its data there already.
  */
 bool stranded_keep(struct io_request *request)
 {
 	const bool is_final = request->kind == IO_FLUSH &&
 			      (!request->flush_was_cut_off || request->flush_has_failed || LIFE_MUTANT(V200_FLUSH));
 	const int overdue = (request->own[0].overdue > 0) + (request->own[1].overdue > 0);
-	const bool has_buffer = overdue == 0 || (overdue == 1 && request->kind == IO_READ && stranded_is_cut_off(request));
+	const bool can_use_other = request->kind == IO_READ || (io_buffer_is_last(request) && !LIFE_MUTANT(V200_BUFFER));
+	const bool has_buffer = overdue == 0 || (overdue == 1 && can_use_other && stranded_is_cut_off(request));
 
 	if (is_final || !has_buffer || !stranded_add(request)) {
 		return false;
