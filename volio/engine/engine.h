@@ -20,6 +20,8 @@ void vio_unuse(struct vio *vio);
 void vio_set_conf(struct vio *vio, const struct volconf *conf);
 /* V191: returns true if each plex lies on a host that has left since a write that was not flushed. */
 bool vio_has_lost_cache(const struct vio *vio);
+/* V191: no write is in flight, and the flushes of vxiod itself have succeeded on every plex. */
+void vio_note_durable(struct vio *vio);
 /* Whose buffer it works in: its own, or that of the request of which it is a part (V53). */
 struct io_request *io_buffer_owner(struct io_request *request);
 bool io_buffer_is_last(const struct io_request *request);

@@ -83,6 +83,14 @@ bool vio_has_lost_cache(const struct vio *vio)
 	return vio->cached_us != 0 && (sound == 0 || vio->owes_flush_error);
 }
 
+void vio_note_durable(struct vio *vio)
+{
+	/* A new log has no marks for the writes before it. */
+	if (!vio->has_cached && !vio_has_lost_cache(vio) && !LIFE_MUTANT(V191_FLUSHED)) {
+		vio->cached_us = 0;
+	}
+}
+
 void vio_set_conf(struct vio *vio, const struct volconf *conf)
 {
 	vio_each_disk(vio, conf, ring_file_get);

@@ -393,9 +393,13 @@ static void log_do(struct vio *vio, enum drl_event event)
 	}
 	while (!LIST_EMPTY(&log->cleans) && drl_is_idle(&log->drl)) {
 		struct lane_call *call = LIST_FIRST(&log->cleans);
+		const bool is_clean = drl_is_clean(&log->drl) && vio->stuck.count == 0;
 
 		LIST_REMOVE(call, link);
-		lane_call_end(call, drl_is_clean(&log->drl) && vio->stuck.count == 0 ? 0 : -EIO);
+		if (is_clean) {
+			vio_note_durable(vio);
+		}
+		lane_call_end(call, is_clean ? 0 : -EIO);
 	}
 }
 
@@ -728,6 +732,9 @@ static void clean_flushed(struct io_request *request)
 	struct vio *vio = request->vio;
 	bool differs = vio->unflushed != 0 || vio->stuck.count > 0 || !TAILQ_EMPTY(&vio->parked);
 
+	if (!differs && request->failed == 0 && vio->in_flight == 1) {
+		vio_note_durable(vio);
+	}
 	lane_call_end(&clean->call, differs && vio->conf->regions > 0 ? -EIO : 0);
 	gate_leave(vio);
 }
