@@ -116,7 +116,9 @@ static void request_note(const struct io_request *request)
 	struct writes *writes = writes_of(request->vio->conf->rid);
 	const uint64_t end = howmany(request->offset + request->length, REGION_BYTES);
 
-	settled_note(writes, request->vio->conf);
+	if (request->vio->recover_count == 0) {
+		settled_note(writes, request->vio->conf);
+	}
 	for (uint64_t i = request->offset / REGION_BYTES; i < MIN(end, REGIONS_MAX); i++) {
 		const bool is_sequential = i > 0 && i * REGION_BYTES >= request->offset &&
 					   writes->last_us[i - 1] + CALM_US > world.now_us;
@@ -145,7 +147,10 @@ WRAP(void, io_request_put, struct io_request *request)
 /* Such a block may be read only long after the fault. */
 WRAP(void, drl_disk_tell_damage, const struct drl_disk *log)
 {
-	writes_of(log->conf->rid)->has_damaged_log |= log->corrupt && faults.happened != 0;
+	if (log->corrupt && faults.happened != 0) {
+		writes_of(log->conf->rid)->has_damaged_log = true;
+		model_on_damaged_log(log->conf->rid);
+	}
 	__real_drl_disk_tell_damage(log);
 }
 
@@ -245,7 +250,7 @@ static void volume_follow(const Vx__Config *before, const Vx__Config *after, con
 
 	writes_of(vol->rid)->may_differ |=
 		old == NULL || volume_plexes(after, vol).logs_valid == 0 ||
-		vol->maps != old->maps || vol->len != old->len ||
+		vol->maps != old->maps || vol->len != old->len || old->verify_fix ||
 		(shell_may_act(faults.utility) && !proto_equal(vol, old));
 	if (old == NULL &&
 	    vol->upper_rid != 0) { /* The marks of a conversion are yet to be recovered. */

@@ -362,6 +362,24 @@ static bool volume_loses_blank_space(const struct model_volume *volume, const Vx
 	return false;
 }
 
+static void volume_forget_new_space(struct model_volume *volume)
+{
+	for (uint32_t i = 0; i < volume->blocks; i++) {
+		volume->block[i].is_new = false;
+	}
+}
+
+void model_on_damaged_log(uint64_t vol_rid)
+{
+	const Vx__Vol *part = model.config != NULL ? config_vol_rid(model.config, vol_rid) : NULL;
+	struct model_volume *volume =
+		part != NULL ? model_find(volume_whole(model.config, part)->rid) : NULL;
+
+	if (exempts(BLANK_WITHOUT_MAPS, volume != NULL && part->blank != 0)) {
+		volume_forget_new_space(volume);
+	}
+}
+
 static void volume_follow_new_space(struct model_volume *volume, const Vx__Config *config,
 				    const Vx__Vol *vol, uint32_t blocks)
 {
@@ -376,9 +394,7 @@ static void volume_follow_new_space(struct model_volume *volume, const Vx__Confi
 					   : volume_is_made_with_zeroes(config, vol);
 
 	if (exempts(BLANK_WITHOUT_MAPS, is_known && volume_loses_blank_space(volume, config))) {
-		for (uint32_t i = 0; i < volume->blocks; i++) {
-			volume->block[i].is_new = false;
-		}
+		volume_forget_new_space(volume);
 	}
 	for (uint32_t i = volume->blocks; gains_zeroes && i < blocks; i++) {
 		volume->block[i].is_new = true;
