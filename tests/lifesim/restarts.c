@@ -175,6 +175,19 @@ static int stop_main(void *ctx)
 	return 0;
 }
 
+/* T30: an open volume prevents the close of T31, and a host may write after its handover. */
+static bool host_has_handed_over(const Vx__Config *before)
+{
+	for (size_t i = 0; model.config != NULL && i < model.config->n_dm; i++) {
+		const Vx__Handover *handover = model.config->dm[i]->handover;
+
+		if (handover != NULL && handover->number > before->next_rid) {
+			return true;
+		}
+	}
+	return false;
+}
+
 bool restarts_stop(uint64_t hosts, uint64_t lag_us)
 {
 	operations_await(hosts);
@@ -192,7 +205,10 @@ bool restarts_stop(uint64_t hosts, uint64_t lag_us)
 	}
 	operations_await(hosts);
 	restart.before_total = is_total && hosts_out() == hosts ? before : NULL;
-	for (unsigned int i = 0; restart.before_total != NULL && i < world.host_count; i++) {
+
+	const bool has_closed = restart.before_total != NULL && !host_has_handed_over(before);
+
+	for (unsigned int i = 0; has_closed && i < world.host_count; i++) {
 		operations[i].missed_since_us = world.now_us;
 	}
 	return (hosts & ~hosts_out()) == 0;
