@@ -15,6 +15,7 @@
 #include "tests/lifesim/faults.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/local.h"
+#include "tests/lifesim/owners.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/sites.h"
 #include "tests/lifesim/tally.h"
@@ -179,8 +180,10 @@ void checks_play_diff(const struct step *step)
 	}
 	snprintf(line, sizeof(line), "vxsnap -g data diff %s %s", a->vol->name, b->vol->name);
 	struct shell_job *job = shell_start(step_host(step), line);
+	/* A former owner that reaches no disk lists what it knew, and can read none of it (V96). */
 	bool is_valid = shell_wait(job, RETURN_LIMIT_US) == 0 &&
-			generations == a->generation + b->generation;
+			generations == a->generation + b->generation &&
+			!owners_have_replaced(step_host(step));
 
 	for (uint32_t i = 0; is_valid && i < MODEL_BLOCKS_MAX; i++) {
 		if (evaluates(DIFF, differs[i]) &&

@@ -90,6 +90,11 @@ void owners_on_load(const Vx__Config *config)
 	owner_since_us = world.now_us;
 }
 
+bool owners_have_replaced(const struct host *host)
+{
+	return private_owner != NULL && private_owner != host;
+}
+
 /* T28: a node that unloads late must write nothing under the next owner. */
 void owners_on_unload(void)
 {

@@ -15,6 +15,8 @@ void owners_on_write(const struct san_disk *disk, const struct host *host, const
 		     uint64_t issued_us);
 /* The running process has vxiod unload the group. */
 void owners_on_unload(void);
+/* Returns true if the group is private, and another host has loaded it last. */
+bool owners_have_replaced(const struct host *host);
 /* Returns true if all hosts that use the group reach the disk. */
 bool owners_reach(const struct san_disk *disk);
 /* Forgets the holder of the lease on the disk. */
