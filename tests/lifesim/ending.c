@@ -99,7 +99,10 @@ static int end_read_sound_blocks(struct model_volume *volume)
 	for (uint32_t first = 0, end = 0; first < volume->blocks; first = ++end) {
 		while (end < volume->blocks &&
 		       !exempts(NO_SOUND_COPY,
-				!damage_spares_block(volume->records, volume->vol, end))) {
+				!damage_spares_block(volume->records, volume->vol, end)) &&
+		       !exempts(NO_WRITABLE_PLEX,
+				volume->block[end].is_new &&
+					!damage_spares_writes(volume->records, volume->vol))) {
 			end++;
 		}
 

@@ -40,10 +40,8 @@ static struct trial {
 	struct host *lost,
 		*holder; /* The holder has opened the first volume exclusively, or is NULL. */
 	bool is_split, is_idle;
-	bool has_failed_disk;
-	bool has_outage;
-	unsigned int lone_disk; /* the bit of a disk that fails alone, or 0 */
-	uint64_t began_us;	/* 0: no step runs */
+	unsigned int failed_disks; /* beside those of the lost host */
+	uint64_t began_us;	   /* 0: no step runs */
 } trial;
 
 /* ---- single steps ---- */
@@ -328,9 +326,19 @@ static void trial_load(uint64_t for_us)
 void fencings_on_result(const struct model_volume *volume, enum io_kind kind, uint64_t began_us,
 			int error)
 {
-	const unsigned int disks = kind == IO_FLUSH && trial.has_outage ? ~0u : trial.lone_disk;
+	if (trial.began_us == 0) {
+		return;
+	}
 
-	for (size_t i = 0; trial.began_us != 0 && i < trial.count; i++) {
+	/* Reads and writes wait in an outage, and for the lost host. A flush fails with any disk.
+	 */
+	const unsigned int disks = trial.failed_disks == 0 ? 0
+				   : kind == IO_FLUSH
+					   ? trial.failed_disks | local_disks_of(trial.lost)
+				   : trial.failed_disks != ~0u ? trial.failed_disks
+							       : 0;
+
+	for (size_t i = 0; i < trial.count; i++) {
 		if (trial.volume[i] == volume && began_us >= trial.began_us && error == -EIO &&
 		    !exempts(ONLY_DISK, damage_takes_data(volume->records, volume->vol, disks))) {
 			world_fail("GO_ON the I/O of %s fails on %s during a fencing",
@@ -344,9 +352,9 @@ static void trial_add_trouble(enum trouble trouble, uint64_t for_us)
 	const unsigned int disk = (unsigned int)random_below(FOR_CHOICES, san.disk_count);
 	struct host *second = &world.host[(trial.lost->index + 1) % world.host_count];
 
-	trial.has_failed_disk = trouble != TROUBLE_NONE && trouble != TROUBLE_HOST;
-	trial.has_outage = trouble == TROUBLE_OUTAGE;
-	trial.lone_disk = trouble == TROUBLE_DISK || trouble == TROUBLE_ARRAY ? 1u << disk : 0;
+	trial.failed_disks = trouble == TROUBLE_DISK || trouble == TROUBLE_ARRAY ? 1u << disk
+			     : trouble == TROUBLE_OUTAGE			 ? ~0u
+										 : 0;
 	if (trouble == TROUBLE_DISK) {
 		faults_cut_disk(&san.disk[disk], for_us);
 	} else if (trouble == TROUBLE_ARRAY) {
@@ -452,7 +460,7 @@ void fencings_play_lose(const struct step *step)
 	check_waiting_hosts();
 	trial_check_stable(&stable);
 	trial_add_trouble(random_below(FOR_CHOICES, TROUBLE_COUNT), wait_us * 2);
-	if (trial.has_failed_disk) { /* The mirror that was read may be gone. */
+	if (trial.failed_disks != 0) { /* The mirror that was read may be gone. */
 		stable_release(&stable);
 	}
 	trial_load(wait_us);

@@ -34,10 +34,28 @@ static bool host_has_sibling(const Vx__Config *config, const struct host *host,
 	return false;
 }
 
+/* With mirror=site nothing moves to a site that has another mirror, which a command has put there.
+ */
+static bool site_has_sibling(const Vx__Config *config, size_t site, const Vx__Plex *plex)
+{
+	for (size_t i = 0; site != NO_SITE && !plex->is_log && i < config->n_plex; i++) {
+		const Vx__Plex *other = config->plex[i];
+
+		if (other != plex && other->vol_rid == plex->vol_rid && !other->is_log &&
+		    !other->snapshot && site_of_plex(config, other) == site) {
+			return true;
+		}
+	}
+	return false;
+}
+
 static bool group_has_spare_for(const Vx__Config *config, const Vx__Plex *plex)
 {
 	const size_t site = site_of_plex(config, plex);
 
+	if (site_has_sibling(config, site, plex)) {
+		return false;
+	}
 	for (size_t i = 0; i < config->n_dm; i++) {
 		const Vx__Dm *dm = config->dm[i];
 		const struct san_disk *disk = san_disk_with_id(dm->diskid);

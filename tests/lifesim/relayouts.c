@@ -221,7 +221,9 @@ const Vx__Vol *relayouts_find_unfinished(const Vx__Config *config)
 
 		if (relayout_is_due(config, vol) &&
 		    !exempts(RELAYOUT_SPACE,
-			     strstr(vol->relayout->obstacle, "needs a successor") != NULL) &&
+			     strstr(vol->relayout->obstacle, "needs a successor") != NULL ||
+				     strstr(vol->relayout->obstacle, "no room for its new logs") !=
+					     NULL) &&
 		    !exempts(RELAYOUT_RECORD, obstacle_exists(config, vol))) {
 			return vol;
 		}
