@@ -174,10 +174,13 @@ void verdicts_on_error(const struct model_volume *volume, enum io_kind kind, uin
 	if (is_better_elsewhere) {
 		fails_until_us[host->index] = world.now_us + VX_LOCAL_MS * MS;
 	}
+
+	/* A host learns only after the merge of the rings that the others have gone on (R14). */
+	const bool was_apart = host->apart_us != 0 && host->apart_us + SECONDS > began_us;
+
 	if (kind != IO_FLUSH && world.now_us < began_us + OUTAGE_WAIT_US &&
 	    truth_copies(volume, truth_disks_alive()) > 0 &&
-	    !exempts(FAILS_OVER,
-		     world.now_us < fails_until_us[host->index] || host->apart_us > began_us)) {
+	    !exempts(FAILS_OVER, world.now_us < fails_until_us[host->index] || was_apart)) {
 		world_fail("COST a %s of %s fails on %s after %d s, although it could wait",
 			   kind == IO_READ ? "read" : "write", volume->vol->name,
 			   world.running->host->node, (int)((world.now_us - began_us) / SECONDS));
