@@ -3,6 +3,7 @@
 #include "tests/lifesim/fencings.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -24,6 +25,7 @@
 #define NOTICE_US (3 * SECONDS)	    /* By then Corosync has reported the loss. */
 #define ARRAY_BOOT_US (6 * SECONDS) /* V211 promises nothing for a shorter outage. */
 #define STABLE_READS 6
+#define ALL_DISKS UINT_MAX
 
 enum trouble {
 	TROUBLE_NONE,
@@ -323,24 +325,22 @@ static void trial_load(uint64_t for_us)
 	thread_sleep(until_us > world.now_us ? until_us - world.now_us : 0);
 }
 
+/* Reads and writes wait in an outage, and for the lost host. A flush fails with any disk. */
+static unsigned int disks_that_fail(enum io_kind kind)
+{
+	if (kind == IO_FLUSH && trial.failed_disks != 0) {
+		return trial.failed_disks | local_disks_of(trial.lost);
+	}
+	return trial.failed_disks != ALL_DISKS ? trial.failed_disks : 0;
+}
+
 void fencings_on_result(const struct model_volume *volume, enum io_kind kind, uint64_t began_us,
 			int error)
 {
-	if (trial.began_us == 0) {
-		return;
-	}
-
-	/* Reads and writes wait in an outage, and for the lost host. A flush fails with any disk.
-	 */
-	const unsigned int disks = trial.failed_disks == 0 ? 0
-				   : kind == IO_FLUSH
-					   ? trial.failed_disks | local_disks_of(trial.lost)
-				   : trial.failed_disks != ~0u ? trial.failed_disks
-							       : 0;
-
-	for (size_t i = 0; i < trial.count; i++) {
+	for (size_t i = 0; trial.began_us != 0 && i < trial.count; i++) {
 		if (trial.volume[i] == volume && began_us >= trial.began_us && error == -EIO &&
-		    !exempts(ONLY_DISK, damage_takes_data(volume->records, volume->vol, disks))) {
+		    !exempts(ONLY_DISK, damage_takes_data(volume->records, volume->vol,
+							  disks_that_fail(kind)))) {
 			world_fail("GO_ON the I/O of %s fails on %s during a fencing",
 				   volume->vol->name, world.running->host->node);
 		}
@@ -352,15 +352,16 @@ static void trial_add_trouble(enum trouble trouble, uint64_t for_us)
 	const unsigned int disk = (unsigned int)random_below(FOR_CHOICES, san.disk_count);
 	struct host *second = &world.host[(trial.lost->index + 1) % world.host_count];
 
-	trial.failed_disks = trouble == TROUBLE_DISK || trouble == TROUBLE_ARRAY ? 1u << disk
-			     : trouble == TROUBLE_OUTAGE			 ? ~0u
-										 : 0;
+	trial.failed_disks = 0;
 	if (trouble == TROUBLE_DISK) {
+		trial.failed_disks = 1u << disk;
 		faults_cut_disk(&san.disk[disk], for_us);
 	} else if (trouble == TROUBLE_ARRAY) {
+		trial.failed_disks = 1u << disk;
 		faults_cut_disk(&san.disk[disk], MAX(for_us / 4, ARRAY_BOOT_US));
 		faults_lose_cache(&san.disk[disk]);
 	} else if (trouble == TROUBLE_OUTAGE) {
+		trial.failed_disks = ALL_DISKS;
 		for (unsigned int i = 0; i < san.disk_count; i++) {
 			faults_cut_disk(&san.disk[i], for_us / 4);
 		}

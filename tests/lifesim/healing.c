@@ -34,8 +34,7 @@ static bool host_has_sibling(const Vx__Config *config, const struct host *host,
 	return false;
 }
 
-/* With mirror=site nothing moves to a site that has another mirror, which a command has put there.
- */
+/* With mirror=site no mirror moves within a site to which a command has added another one. */
 static bool site_has_sibling(const Vx__Config *config, size_t site, const Vx__Plex *plex)
 {
 	for (size_t i = 0; site != NO_SITE && !plex->is_log && i < config->n_plex; i++) {

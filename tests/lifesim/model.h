@@ -45,8 +45,8 @@ struct model_volume {
 	unsigned __int128 writers; /* a bit for itself and each volume whose data it has got */
 	const struct model_volume *restore_from;
 	uint64_t fails_fast_until_us; /* V55: after a failure vxiod queues nothing for a while. */
-	const struct process
-		*next_user; /* It has waited so long for its blocks that others must. */
+	/* It has waited so long for its blocks that all others wait behind it. */
+	const struct process *next_user;
 	struct model_block block[MODEL_BLOCKS_MAX];
 };
 
