@@ -556,7 +556,6 @@
 	X(D59_RESERVE, "a checkpoint allocates the blocks that the next changes need") \
 	X(D59_RETRY, "the master tries again to enable a group whose pool was full") \
 	X(V116_OLD, "what the maps say of new space from before a shrink does not count") \
-	X(V116_TAIL, "the new part of the former last grain gets zeroes too") \
 	X(V251_CONTENT, "a verb whose name does not say so overwrites a known signature only with -f") \
 	X(V250_USER, "a volume that is open on any node is not shrunk") \
 	X(V252_RESTORE, "a write during a restore does not reach the snapshot") \
@@ -600,6 +599,9 @@
 	X(V241_COLUMN, "a growth zeroes what the subvolumes had beyond the end of their volume") \
 	X(V241_AGAIN, "a growth zeroes what was written to blank space before a shrink") \
 	X(V242_WAIT, "I/O to blank space waits for its zeroes") \
+	X(V241_COARSE, "a growth zeroes the new space under the last coarse bit of the former length") \
+	X(V243_MOVE, "a resize that is aborted leaves the log of a volume with blank space as it was") \
+	X(V243_PROBE, "a log of a volume with blank space is not rewritten while another one has failed") \
 	X(V243_MARKS, "no mark covers blank space that is not zeroed") \
 	X(V244_PLEX, "a pass ends when its volume gets a plex with data") \
 	X(V211_FROZEN, "a suspended volume is flushed") \

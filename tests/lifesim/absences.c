@@ -8,6 +8,7 @@
 
 #include <sys/param.h>
 
+#include "base/bits.h"
 #include "base/format/drl_size.h"
 #include "base/proto.h"
 #include "tests/lifesim/cluster.h"
@@ -149,7 +150,9 @@ WRAP(void, drl_disk_tell_damage, const struct drl_disk *log)
 {
 	if (log->corrupt && faults.happened != 0) {
 		writes_of(log->conf->rid)->has_damaged_log = true;
-		model_on_damaged_log(log->conf->rid);
+	}
+	if (log->corrupt && log->failed == bits_lowest(log->conf->logs)) {
+		model_on_unreadable_logs(log->conf->rid);
 	}
 	__real_drl_disk_tell_damage(log);
 }

@@ -180,7 +180,7 @@ void checks_play_diff(const struct step *step)
 	}
 	snprintf(line, sizeof(line), "vxsnap -g data diff %s %s", a->vol->name, b->vol->name);
 	struct shell_job *job = shell_start(step_host(step), line);
-	/* A former owner that reaches no disk lists what it knew, and can read none of it (V96). */
+	/* A former owner lists what it knew, and has no lease to read any of it (V96). */
 	bool is_valid = shell_wait(job, RETURN_LIMIT_US) == 0 &&
 			generations == a->generation + b->generation &&
 			!owners_have_replaced(step_host(step));

@@ -369,7 +369,7 @@ static void volume_forget_new_space(struct model_volume *volume)
 	}
 }
 
-void model_on_damaged_log(uint64_t vol_rid)
+void model_on_unreadable_logs(uint64_t vol_rid)
 {
 	const Vx__Vol *part = model.config != NULL ? config_vol_rid(model.config, vol_rid) : NULL;
 	struct model_volume *volume =

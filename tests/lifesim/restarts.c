@@ -17,6 +17,7 @@
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/tally.h"
 #include "tests/lifesim/verdicts.h"
+#include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/record/record.h"
 
 #define STOP_LIMIT_S 100
@@ -175,19 +176,6 @@ static int stop_main(void *ctx)
 	return 0;
 }
 
-/* T30: an open volume prevents the close of T31, and a host may write after its handover. */
-static bool host_has_handed_over(const Vx__Config *before)
-{
-	for (size_t i = 0; model.config != NULL && i < model.config->n_dm; i++) {
-		const Vx__Handover *handover = model.config->dm[i]->handover;
-
-		if (handover != NULL && handover->number > before->next_rid) {
-			return true;
-		}
-	}
-	return false;
-}
-
 bool restarts_stop(uint64_t hosts, uint64_t lag_us)
 {
 	operations_await(hosts);
@@ -206,7 +194,10 @@ bool restarts_stop(uint64_t hosts, uint64_t lag_us)
 	operations_await(hosts);
 	restart.before_total = is_total && hosts_out() == hosts ? before : NULL;
 
-	const bool has_closed = restart.before_total != NULL && !host_has_handed_over(before);
+	/* T30: an open volume prevents the close of T31, and a host may write after its handover.
+	 */
+	const bool has_closed = restart.before_total != NULL &&
+				(model.config == NULL || !handover_has_begun(before, model.config));
 
 	for (unsigned int i = 0; has_closed && i < world.host_count; i++) {
 		operations[i].missed_since_us = world.now_us;

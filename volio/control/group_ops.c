@@ -233,6 +233,7 @@ static void format_done(struct worker_job *job)
 	}
 	format_end(format, format->error,
 		   format->error == 0 ? NULL :
+		   format->error == -VX_E_BUSY ? "the volume cannot grow that far until its resynchronization has ended (vxtask list)" :
 		   starts	      ? "cannot write the dirty region log (after vxassist remove log the volume starts)" :
 					"cannot write the dirty region log");
 }

@@ -470,6 +470,12 @@ int drl_disk_format(struct drl_disk *log, struct drl_disk *live, const uint64_t 
 	return drl_disk_flush(log);
 }
 
+/* V243: a coarse bit that outgrows its chunk would cover blank space that is not zeroed. */
+static bool changes_outgrow_chunks(const struct volconf *old, const struct volconf *conf, const struct changes *changes)
+{
+	return old->chunks != NULL && changes->unit * conf->region_bytes > old->chunks->bytes && changes_any(changes);
+}
+
 /* What has changed, in the new regions. */
 static int drl_disk_reshape_changes(struct drl_disk *before, const struct volconf *conf,
 				    struct changes *changes)
@@ -485,6 +491,7 @@ static int drl_disk_reshape_changes(struct drl_disk *before, const struct volcon
 			reshape_map(before->conf, was, conf, map);
 		}
 		changes_add_map(changes, map);
+		rc = changes_outgrow_chunks(before->conf, conf, changes) ? -VX_E_BUSY : 0;
 	}
 	free(was);
 	free(map);
@@ -539,6 +546,20 @@ static int drl_disk_reshape_all(struct drl_disk *log, struct drl_disk *before, u
 	return rc;
 }
 
+/* V243: writes each header back as it is, so that a disk that has failed shows before any log plex changes. */
+static int drl_disk_probe(const struct volconf *conf)
+{
+	struct drl_disk log = { .conf = conf };
+	uint8_t *block = aligned_alloc(VX_BLOCK, VX_BLOCK);
+	bool works = block != NULL;
+
+	for (uint32_t plex = 0; works && plex < conf->logs; plex++) {
+		works = drl_disk_transfer(&log, plex, 0, block, VX_BLOCK, false) && drl_disk_transfer(&log, plex, 0, block, VX_BLOCK, true);
+	}
+	free(block);
+	return works ? 0 : -EIO;
+}
+
 int drl_disk_reshape(struct drl_disk *log, const struct volconf *old)
 {
 	struct drl_disk before = { .conf = old };
@@ -548,7 +569,10 @@ int drl_disk_reshape(struct drl_disk *log, const struct volconf *old)
 	struct drl_heads old_heads = { 0 }, heads = { .collects_writes = true };
 	int rc = was == NULL || map == NULL ? -ENOMEM : 0;
 
-	if (rewrites_all && !LIFE_MUTANT(V33_HEAD)) {
+	if (rc == 0 && rewrites_all && old->chunks != NULL && !LIFE_MUTANT(V243_PROBE)) {
+		rc = drl_disk_probe(old);
+	}
+	if (rc == 0 && rewrites_all && !LIFE_MUTANT(V33_HEAD)) {
 		drl_disk_read_heads(&before, DRL_ALL_SLOTS, &old_heads);
 		drl_disk_make_heads(log, DRL_ALL_SLOTS, &heads);
 	}

@@ -60,10 +60,7 @@ static struct copy_extent grain_extent(const struct copy_need *need, struct copy
 		extent.is_hole &= conf->maps.blank != 0 && end > conf->maps.blank_from;
 		if (!extent.is_hole && grain_predates_growth(need, grain)) {
 			/* Only the part that the volume had before holds its data. */
-			uint64_t from =
-				LIFE_MUTANT(V116_TAIL)
-					? roundup(conf->maps.blank_from, conf->maps.grain_bytes)
-					: roundup(conf->maps.blank_from, conf->block);
+			uint64_t from = roundup(conf->maps.blank_from, conf->block);
 
 			extent.is_hole = offset >= from;
 			extent.end = offset < from ? MIN(extent.end, from) : extent.end;

@@ -35,6 +35,10 @@ bool handover_needs_host(const Vx__Config *config, const char *host,
 bool handover_begin(Vx__Config *config, const char *host,
 		    bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
 
+/* T30: returns true if the host of that disk, or of any, has handed it over since before. */
+bool handover_is_new(const Vx__Config *before, const Vx__Dm *dm);
+bool handover_has_begun(const Vx__Config *before, const Vx__Config *after);
+
 /*
  * T32, T33: completes the opening of a group, which has left out the missing disks of found to
  * make config. stored has the version with which the group was last in use.

@@ -324,8 +324,8 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 	error = error == 0 && config != NULL ? plan_harm_guard(&work, verb) : error;
 	error = error == 0 && config != NULL ? plan_sector_finish(&work) : error;
 	error = error == 0 && config != NULL ? plan_links_finish(&work) : error;
+	error = error == 0 && config != NULL ? plan_maps_finish(&work) : error;
 	if (error == 0 && config != NULL) {
-		plan_maps_finish(&work);
 		plan_layers_warn(&work);
 		error = plan_zero_new_space(&work) ?: plan_defer_missing(&work);
 	}

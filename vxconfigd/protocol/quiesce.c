@@ -10,6 +10,7 @@
 #include "base/model/backup_tags.h"
 #include "base/mutant.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
@@ -78,20 +79,6 @@ static bool volume_gives_up_mirror(const Vx__Config *before, const Vx__Config *a
 	return false;
 }
 
-/*
- * T30: the host's plexes must have every write before its disks get their close generation. And
- * what the host leaves unsaved would count as changed for as long as it is away.
- */
-static bool host_hands_over(const Vx__Config *before, const Vx__Config *after)
-{
-	for (size_t i = 0; after->dg->fss && i < after->n_dm; i++) {
-		if (after->dm[i]->handover != NULL && after->dm[i]->handover->number > before->next_rid) {
-			return true;
-		}
-	}
-	return false;
-}
-
 /* V162: new logs take the place of its logs, and know nothing of differences between its mirrors. */
 static bool volume_is_converted(const Vx__Config *before, const Vx__Config *after, const Vx__Vol *was)
 {
@@ -129,7 +116,11 @@ static bool cache_holds_new_point(const Vx__Config *before, const Vx__Config *af
 
 void quiesce_needs(const Vx__Config *before, const Vx__Config *after, Vx__IodSuspend *suspend)
 {
-	const bool hands_over = host_hands_over(before, after);
+	/*
+	 * T30: the host's plexes must have every write before its disks get their close generation. And
+	 * what the host leaves unsaved would count as changed for as long as it is away.
+	 */
+	const bool hands_over = handover_has_begun(before, after);
 
 	for (size_t i = 0; i < suspend->n_vol_rid; i++) {
 		const Vx__Vol *was = config_vol_rid(before, suspend->vol_rid[i]);

@@ -15,6 +15,7 @@
 #include "base/bits.h"
 #include "volio/drl/drl_format.h"
 #include "volio/drl/reshape.h"
+#include "base/errors.h"
 #include "tests/unit/lib/temp.h"
 
 #define REGIONS 100
@@ -392,6 +393,34 @@ START_TEST(a_log_is_reshaped)
 	log.conf = &old;
 	drl_disk_read_active(&log, 31, map, &sequence);
 	ck_assert_uint_eq(bits_count(map, REGIONS), REGIONS);
+	world_close(&world);
+}
+END_TEST
+
+/* V243: chunks of one region, which a growth doubles. _i: a coarse bit is left. */
+START_LOOP_TEST(a_growth_spreads_no_coarse_bit_over_blank_space, 0, 2)
+{
+	struct world world;
+	struct blank_chunks chunks = { .bytes = REGION_LEN * VX_SECTOR };
+	uint64_t bits[2] = { (uint64_t)_i };
+
+	world_open(&world);
+	world.conf.length = REGIONS * REGION_LEN * VX_SECTOR;
+	world.conf.since = world.conf.maps.id = world.conf.maps.blank = 5;
+	world.conf.chunks = &chunks;
+	world.shell.begins_maps = true;
+	ck_assert_int_eq(drl_disk_format(&world.shell, NULL, NULL), 0);
+	ck_assert_int_eq(drl_disk_add_changes(&world.shell, bits), 0);
+
+	struct volconf grown = world.conf;
+	struct drl_disk log = { .conf = &grown };
+	uint64_t sequence;
+
+	grown.length *= 2;
+	grown.region_bytes *= 2;
+	ck_assert_int_eq(drl_disk_reshape(&log, &world.conf), _i ? -VX_E_BUSY : 0);
+	drl_disk_read_recovery(&world.shell, bits, &sequence);
+	ck_assert(world.shell.corrupt == !_i);
 	world_close(&world);
 }
 END_TEST

@@ -107,6 +107,39 @@ START_TEST(blank_space_needs_no_pass_and_keeps_its_maps)
 }
 END_TEST
 
+START_TEST(a_pass_covers_the_rest_of_the_last_region)
+{
+	struct sample *s = sample_with_group();
+
+	sample_do(s, "vxassist -g data make v 8196k layout=mirror nlog=1 init=active");
+	sample_do(s, "vxassist -g data growto v 16m");
+	ck_assert(space_of(s)->first == 8 * MIB + 8 && space_of(s)->end == 8 * MIB + MIB / 4);
+	sample_free(s);
+}
+END_TEST
+
+static uint64_t log_offset(const struct sample *s)
+{
+	return config_sd(s->config, "d3-01")->disk_offset;
+}
+
+START_TEST(a_resize_of_blank_space_moves_the_log_or_needs_force)
+{
+	struct sample *s = sample_with_group();
+
+	sample_do(s, "vxassist -g data make v 8m layout=mirror nlog=1 d1 d2 d3");
+
+	const uint64_t offset = log_offset(s);
+
+	sample_do(s, "vxassist -g data growto v 9m");
+	ck_assert_uint_ne(log_offset(s), offset);
+	sample_do(s, "vxassist -g data make rest maxsize init=active d3");
+	sample_refuse(s, "vxassist -g data growto v 10m", MSG_NEW_SPACE_ZEROING, "Volume v");
+	sample_do(s, "vxassist -g data -f growto v 10m");
+	sample_free(s);
+}
+END_TEST
+
 static const struct {
 	const char *line;
 	bool is_slow;

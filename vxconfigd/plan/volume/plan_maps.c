@@ -8,8 +8,10 @@
 #include "base/errors.h"
 #include "base/format/checksum_size.h"
 #include "base/format/drl_size.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/plan/allocation/allocate.h"
 #include "vxconfigd/plan/work/plan_end.h"
 
@@ -106,6 +108,27 @@ static bool logs_lengthen(struct plan_work *work, const Vx__Vol *vol, uint64_t l
 		place[i].sd->len = place[i].plex->len = len;
 	}
 	return true;
+}
+
+/* Gives each log in use another place on its disk. Returns false if one has no room for that. */
+static bool logs_move(struct plan_work *work, const Vx__Vol *vol)
+{
+	bool have_moved = true;
+
+	for_each_plex_of (plex, work->after, vol) {
+		Vx__Sd *sd = plex_is_valid_log(plex) ? log_subdisk(work->after, plex) : NULL;
+		const Vx__Sd *old = sd != NULL ? config_sd(work->before, sd->name) : NULL;
+		struct log_place place = { plex, sd, 0 };
+
+		if (old == NULL || old->disk_offset != sd->disk_offset) {
+			continue;
+		}
+		if (place_find(work, &place, sd->len, true)) {
+			sd->disk_offset = place.offset;
+		}
+		have_moved &= sd->disk_offset != old->disk_offset;
+	}
+	return have_moved;
 }
 
 /* V180: a log that has room for its maps is not moved only to get room for a fine map. */
@@ -232,14 +255,37 @@ static bool volume_is_copied(const struct plan_work *work, const Vx__Vol *vol)
 	return old != NULL && old->linked != vol->linked;
 }
 
-void plan_maps_finish(struct plan_work *work)
+/* V243: an abort would leave a log that was rewritten in place for other regions as damaged. */
+static int volume_protect_blank(struct plan_work *work, const Vx__Vol *vol)
 {
+	const Vx__Vol *old = config_vol_rid(work->before, vol->rid);
+
+	if (old == NULL || !volume_is_started(old) || !volume_zeroes_on_demand(work->before, old) ||
+	    !volume_has_maps(work->after, vol) || LIFE_MUTANT(V243_MOVE)) {
+		return 0;
+	}
+
+	const bool keeps_regions = vol->region_len == old->region_len &&
+				   drl_region_count(vol->len, vol->region_len) ==
+					   drl_region_count(old->len, old->region_len);
+	const char *name = volume_whole(work->before, old)->name;
+
+	return keeps_regions || logs_move(work, vol) || work->flags.force
+		       ? 0
+		       : plan_say(work, NEW_SPACE_ZEROING, name, plan_group_name(work), name);
+}
+
+int plan_maps_finish(struct plan_work *work)
+{
+	int error = 0;
+
 	for (size_t i = 0; i < work->plan->format_log_count; i++) {
 		const struct plan_log *log = &work->plan->format_log[i];
 		Vx__Vol *vol = config_vol_rid(work->after, log->vol_rid);
 
 		if (vol != NULL && !log->fold && log->merge_rid == 0) {
 			volume_finish(work, vol);
+			error = error ?: volume_protect_blank(work, vol);
 		}
 	}
 	for_each_volume (vol, work->after) {
@@ -247,6 +293,7 @@ void plan_maps_finish(struct plan_work *work)
 			maps_distrust_unwritten(work->after, vol);
 		}
 	}
+	return error;
 }
 
 /* ---- conversion ---- */

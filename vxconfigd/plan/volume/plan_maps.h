@@ -8,8 +8,11 @@
 
 #include "vxconfigd/plan/work/plan_work.h"
 
-/* Gives change maps to the logs that the plan initializes. Call it after the verb's planner. */
-void plan_maps_finish(struct plan_work *work);
+/*
+ * Gives change maps to the logs that the plan initializes. Call it after the verb's planner.
+ * Returns 0, or the error of a message if a resize would put the maps of blank space at risk.
+ */
+int plan_maps_finish(struct plan_work *work);
 
 /* Returns true if a volume with a log in use lacks change maps. */
 bool maps_are_wanted(const Vx__Config *config);

@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #include "base/format/cow_size.h"
+#include "base/format/drl_size.h"
 #include "base/format/map_size.h"
 #include "base/model/backup_tags.h"
 #include "base/mutant.h"
@@ -168,12 +169,19 @@ void plan_zero_add_logs(struct plan_work *work)
 static uint64_t blank_is_exact_from(const Vx__Config *before, const Vx__Vol *old,
 				    const Vx__Vol *vol)
 {
-	if (old == NULL || old->blank == 0 || LIFE_MUTANT(V241_AGAIN)) {
-		return old != NULL ? old->len : 0;
+	if (old == NULL) {
+		return 0;
 	}
-	return volume_zeroes_on_demand(before, old)
-		       ? MIN(roundup(old->new_space->blank_end, vol->grain_len), vol->len)
-		       : vol->len;
+	if (old->blank != 0 && !volume_zeroes_on_demand(before, old)) {
+		return vol->len;
+	}
+
+	const uint64_t written_end =
+		old->blank != 0 && !LIFE_MUTANT(V241_AGAIN) ? old->new_space->blank_end : old->len;
+	const uint64_t coarse_len =
+		drl_changes_unit(drl_region_count(vol->len, vol->region_len)) * vol->region_len;
+
+	return MIN(roundup(written_end, LIFE_MUTANT(V241_COARSE) ? 1 : coarse_len), vol->len);
 }
 
 static int volume_add_new_space(struct plan_work *work, const Vx__Vol *old, Vx__Vol *vol)
