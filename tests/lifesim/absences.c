@@ -21,6 +21,7 @@
 #include "tests/lifesim/wrap.h"
 #include "volio/drl/drl_disk.h"
 #include "volio/engine/copy.h"
+#include "volio/maps/map_shared.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/full_copy.h"
 
@@ -36,6 +37,7 @@ struct writes {
 	uint64_t vol_rid;
 	uint64_t last_us[REGIONS_MAX];
 	uint64_t ahead_us[REGIONS_MAX]; /* ... and when it may last have been marked ahead (V181) */
+	bool has_differed[REGIONS_MAX]; /* V220: a verification has recorded a difference there. */
 	bool has_damaged_log;		/* A fault has left a block of its log invalid. */
 	uint64_t settled_us;		/* when it was last seen in sync, long after any fault */
 	uint64_t converted_us;		/* when it became a subvolume */
@@ -155,6 +157,19 @@ WRAP(void, drl_disk_tell_damage, const struct drl_disk *log)
 		model_on_unreadable_logs(log->conf->rid);
 	}
 	__real_drl_disk_tell_damage(log);
+}
+
+WRAP(int, map_save_ranges, struct drl_disk *log, const struct map_ranges *ranges,
+     enum map_change change)
+{
+	for (size_t i = 0; i < ranges->count; i++) {
+		const uint64_t end = MIN(howmany(ranges->range[i].end, REGION_BYTES), REGIONS_MAX);
+
+		for (uint64_t k = ranges->range[i].offset / REGION_BYTES; k < end; k++) {
+			writes_of(log->conf->rid)->has_differed[k] |= change == MAP_DIFFERS;
+		}
+	}
+	return __real_map_save_ranges(log, ranges, change);
 }
 
 /* ---- the records ---- */
@@ -303,8 +318,9 @@ static void attach_check(const struct volconf *conf, const struct volconf_plex *
 		had_fault ? MIN(absence->since_us, absence->marked_us) : absence->since_us;
 
 	if (writes->last_us[region] < since_us &&
-	    !exempts(COPY_AFTER_FAULT,
-		     (had_fault && plex_has_cause(plex)) || writes->has_damaged_log) &&
+	    !exempts(COPY_AFTER_FAULT, (had_fault && plex_has_cause(plex)) ||
+					       writes->has_damaged_log ||
+					       writes->has_differed[region]) &&
 	    !exempts(COPY_AFTER_CHANGE, absence->was_changed) &&
 	    !exempts(COPY_WITHOUT_LOG, absence->lacks_log) &&
 	    !exempts(COPY_AHEAD, writes->ahead_us[region] >= since_us)) {

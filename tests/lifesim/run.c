@@ -14,7 +14,7 @@
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/tally.h"
 
-#define RUN_CPU_S 60
+#define RUN_CPU_S 300 /* enough for the simulated time that a run may take (player.c) */
 
 static struct outcome *outcome; /* shared with the run */
 static pid_t outcome_owner;
