@@ -111,9 +111,10 @@ START_TEST(a_pass_covers_the_rest_of_the_last_region)
 {
 	struct sample *s = sample_with_group();
 
-	sample_do(s, "vxassist -g data make v 8196k layout=mirror nlog=1 init=active");
+	sample_do(s, "vxassist -g data make v 8200k layout=mirror nlog=1 init=active");
 	sample_do(s, "vxassist -g data growto v 16m");
-	ck_assert(space_of(s)->first == 8 * MIB + 8 && space_of(s)->end == 8 * MIB + MIB / 4);
+	ck_assert_uint_eq(space_of(s)->first, 8 * MIB + 16);
+	ck_assert_uint_eq(space_of(s)->end, 8 * MIB + MIB / 4);
 	sample_free(s);
 }
 END_TEST
