@@ -53,6 +53,17 @@ static const char *monitor_output(struct host *host, const char *volume)
 	return output_of(host, line);
 }
 
+/* V242: such space cannot be read, although the mirrors can. */
+static bool volume_cannot_get_zeroes(const struct model_volume *volume)
+{
+	for_each_part (part, volume->records, volume->vol) {
+		if (part->blank != 0 && !damage_spares_writes(volume->records, part)) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* V141, V79. The lasting faults are the same for all hosts, so no move would help. */
 static void check_agreement(struct host *host, struct model_volume *volume)
 {
@@ -74,7 +85,8 @@ static void check_agreement(struct host *host, struct model_volume *volume)
 	}
 	/* The records cannot know that a link happens to need nothing of a failed volume. */
 	if (evaluates(AGREE, error != 0 || vol->link == NULL) &&
-	    (line[length] == '1') != (error == 0)) {
+	    (line[length] == '1') != (error == 0) &&
+	    !exempts(NO_WRITABLE_PLEX, error == -EIO && volume_cannot_get_zeroes(volume))) {
 		world_fail("AGREE a read of %s ends with %d, and the status has readable=%c",
 			   vol->name, error, line[length]);
 	}
