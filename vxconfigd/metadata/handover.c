@@ -315,15 +315,12 @@ static bool plex_is_away(const Vx__Config *config, const Vx__Plex *plex)
 	       !plex->detached_by_command;
 }
 
-bool handover_is_new(const Vx__Config *before, const Vx__Dm *dm)
-{
-	return dm->handover != NULL && dm->handover->number > before->next_rid;
-}
-
 bool handover_has_begun(const Vx__Config *before, const Vx__Config *after)
 {
 	for (size_t i = 0; after->dg->fss && i < after->n_dm; i++) {
-		if (handover_is_new(before, after->dm[i])) {
+		const Vx__Handover *handover = after->dm[i]->handover;
+
+		if (handover != NULL && handover->number > before->next_rid) {
 			return true;
 		}
 	}

@@ -35,8 +35,7 @@ bool handover_needs_host(const Vx__Config *config, const char *host,
 bool handover_begin(Vx__Config *config, const char *host,
 		    bool (*is_seen)(void *ctx, const char *diskid), void *ctx);
 
-/* T30: returns true if the host of that disk, or of any, has handed it over since before. */
-bool handover_is_new(const Vx__Config *before, const Vx__Dm *dm);
+/* T30: returns true if a host has handed over its disks since before. */
 bool handover_has_begun(const Vx__Config *before, const Vx__Config *after);
 
 /*

@@ -7,7 +7,6 @@
 #include "base/limits.h"
 #include "base/log.h"
 #include "base/mutant.h"
-#include "vxconfigd/metadata/handover.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "base/model/record_list.h"
@@ -175,7 +174,7 @@ static bool plex_is_handed_over(const Vx__Config *before, const Vx__Config *afte
 	for_each_subdisk_of (sd, after, plex) {
 		const Vx__Dm *dm = subdisk_disk(after, sd);
 
-		if (handover_is_new(before, dm)) {
+		if (dm->handover != NULL && dm->handover->number > before->next_rid) {
 			return true;
 		}
 	}
