@@ -4,7 +4,7 @@
 #
 #   V=1                    show the commands
 #   WERROR=1               treat warnings as errors
-#   CC=clang               use another compiler
+#   CC=gcc-16              name the compiler: GCC 16 or later, or clang 22 or later
 #   BUILD_DIR=build/other  compile the programs there, to keep the objects of another compiler apart
 #   SAN=address,undefined  build with sanitizers, in build-san/
 #   FAULTS=1               build daemons that a test can stop at fault points, in build-faults/
@@ -27,7 +27,9 @@ MAKEFLAGS += --no-builtin-rules
 
 PREFIX ?= /usr
 DESTDIR ?=
-CC ?= gcc
+ifeq ($(origin CC),default)
+CC := gcc
+endif
 PROTOC_C ?= protoc-c
 SAN ?=
 WERROR ?=
@@ -39,6 +41,18 @@ BUILD_DIR := build
 PLAIN := $(BUILD_DIR)$(if $(SAN),-san)
 B := $(BUILD_DIR)$(if $(PROTOCOL_MAX),-p$(PROTOCOL_MAX))$(if $(SAN),-san)$(if $(FAULTS),-faults)
 VARIANT_FLAGS := $(if $(FAULTS),-DVX_FAULTS) $(if $(PROTOCOL_MAX),-DVX_PROTOCOL_MAX=$(PROTOCOL_MAX))
+
+# "gcc" or "clang" with its version, or nothing if the compiler is too old or missing.
+COMPILER := $(shell printf '\043if __clang_major__ >= 22\nclang __VERSION__\n\043elif __GNUC__ >= 16\ngcc __VERSION__\n\043endif\n' | \
+	$(CC) -E -P - 2>/dev/null | tr -d '"')
+IS_GCC := $(filter gcc,$(firstword $(COMPILER)))
+GOALS_WITHOUT_COMPILER := clean deps dist help install-ansible install-cockpit install-links uninstall%
+ifeq ($(COMPILER),)
+ifneq ($(filter-out $(GOALS_WITHOUT_COMPILER),$(or $(MAKECMDGOALS),all)),)
+$(error vxha needs GCC 16 or later, and "$(CC)" is older or missing: get it from conda-forge or gcc.gnu.org as docs/install.md \
+	shows, and name it with CC=)
+endif
+endif
 
 PKGS := libqb libcpg libquorum libcmap libcfg libcorosync_common liburing libprotobuf-c json-c libsystemd blkid libxml-2.0 pacemaker-fencing pacemaker glib-2.0 \
 	pacemaker-lrmd gnutls libnbd
@@ -52,16 +66,19 @@ WARN := -Wall -Wextra -Wconversion -Wno-sign-conversion -Wshadow -Wswitch-enum -
 	-Wstrict-prototypes -Wpointer-arith -Wundef -Wformat=2 -Wno-format-nonliteral -Wvla
 # Line numbers are enough for a backtrace, and they compile and link faster. CI uses the same flags, and so the same cache.
 CFLAGS ?= -O2 -g1
-# gnu2x is C23, by the name that the compilers of RHEL 9 and Debian 12 know too.
-override CFLAGS += -std=gnu2x -D_GNU_SOURCE -fno-strict-aliasing -pthread $(WARN) $(if $(WERROR),-Werror) \
-	$(if $(SAN),-fsanitize=$(SAN) -fno-omit-frame-pointer)
+# Structs are compared and hashed as bytes, so an initializer must also zero their padding. clang always does.
+LANGUAGE := -std=gnu23 -D_GNU_SOURCE -fno-strict-aliasing -fstrict-flex-arrays=3 $(if $(IS_GCC),-fzero-init-padding-bits=all)
+# -fhardened yields to the choices in a distribution's CFLAGS, and adds what they lack. The sanitizers replace it.
+HARDENING := $(if $(SAN),,$(if $(IS_GCC),-fhardened -Wno-hardened,-U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=3 -fstack-protector-strong \
+	-fstack-clash-protection -ftrivial-auto-var-init=zero))
+override CFLAGS += $(LANGUAGE) $(HARDENING) -pthread $(WARN) $(if $(WERROR),-Werror) $(if $(SAN),-fsanitize=$(SAN) -fno-omit-frame-pointer)
 CPPFLAGS += -I. -isystem $(PLAIN)/schema $(PKG_CFLAGS) -DVXHA_VERSION='"$(VERSION)"'
-LDFLAGS += -pthread $(if $(SAN),-fsanitize=$(SAN))
+override LDFLAGS += -pthread $(if $(SAN),-fsanitize=$(SAN),-pie -Wl,-z,relro,-z,now)
 ifneq ($(SAN),)
 # With gcc's shared ones UBSan ignores log_path, and a daemon has no standard error.
-LDFLAGS += $(if $(findstring clang,$(CC)),,-static-libasan -static-libubsan)
+override LDFLAGS += $(if $(IS_GCC),-static-libasan -static-libubsan)
 endif
-VERSION := 0.6.0
+VERSION := 0.7.0
 export PATH := $(PATH):/usr/sbin:/sbin
 
 # With ccache installed, all clones share their objects. So no object names the directory of its clone.
@@ -130,7 +147,7 @@ compile_commands.json: $(PB) always ## tell clangd and other editors how each fi
 # Everything comes after the schema: with another compiler all is made anew.
 .PHONY: always
 $(PLAIN)/schema/compiler: always
-	$(Q)mkdir -p $(@D) && echo '$(CC)' | cmp -s - $@ || echo '$(CC)' >$@
+	$(Q)mkdir -p $(@D) && echo '$(CC) $(COMPILER)' | cmp -s - $@ || echo '$(CC) $(COMPILER)' >$@
 
 # The files that print the version are compiled again when it changes.
 $(PLAIN)/schema/version: always

@@ -61,7 +61,7 @@ SIM_SRC := $(wildcard tests/sim/sim_*.c cpg/membership/*.c) tests/sim/runner.c c
 	$(addprefix vxconfigd/format/,copy_image.c private_region.c block_codec.c disk_label.c) \
 	$(addprefix vxconfigd/metadata/record/,record.c record_check.c record_edit.c disk_tags.c layout_check.c) \
 	$(addprefix base/model/,record_list.c records.c plex.c)
-SIM_FAST := $(if $(SAN)$(findstring clang,$(CC)),,-O3 -flto=auto)
+SIM_FAST := $(if $(SAN),,$(if $(IS_GCC),-O3 -flto=auto))
 $(B)/sim/%.o: %.c $(PB)
 	$(call say,CC,$< (sim))
 	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) $(SIM_FAST) -DVX_SMALL -MMD -MP -c -o $@ $<

@@ -30,8 +30,9 @@ $(foreach t,$(TOOL_MAIN),$(eval $(call tool,$(t))))
 
 # tests/unit/NAME/test_*.c links the fixtures of its directory, tests/unit/lib, and the libraries NEED_NAME.
 UNIT_MAIN := $(wildcard tests/unit/*/test_*.c)
-# mold links these many programs several times faster than the default linker.
-UNIT_LINKER := $(if $(shell command -v mold),-fuse-ld=mold)
+# mold links these many programs several times faster than the default linker. That of Debian 13 cannot read the linker scripts
+# with which GCC 16 adds libgcc_s and libatomic, and no test needs either library.
+UNIT_LINKER := $(if $(shell command -v mold),-fuse-ld=mold $(if $(IS_GCC),-static-libgcc -fno-link-libatomic))
 CHECK_LIBS := $(shell pkg-config --libs check 2>/dev/null)
 UNITS := $(foreach t,$(UNIT_MAIN),$(B)/tests/$(notdir $(t:.c=)))
 define unit
@@ -87,7 +88,7 @@ check-lint: build ## check formatting, static analysis, includes, cited rules an
 
 # c-check asks for these flags. The compiler, not clang-tidy, gives the warnings.
 tidy-flags: $(PB)
-	@echo '-std=gnu2x -D_GNU_SOURCE -w -I. -isystem $(PLAIN)/schema $(PKG_CFLAGS) -DVXHA_VERSION="$(VERSION)"'
+	@echo '-std=gnu23 -D_GNU_SOURCE -w -I. -isystem $(PLAIN)/schema $(PKG_CFLAGS) -DVXHA_VERSION="$(VERSION)"'
 
 # A room is a directory of tests/lint/arrows.txt. All its objects are linked with the libraries of the rooms that it
 # may use, and with no other, so a call that runs upward is an undefined reference.
@@ -132,8 +133,8 @@ check-faults: build stage ## break the product in many ways, to show that each c
 
 FUZZ_SRC := tests/fuzz/fuzz_export.c $(addprefix volio/net/,session.c stream.c tls.c wire.c) volio/config/disk_error.c base/format/remote_path.c
 fuzz: build ## run libFuzzer on what vxiod reads from other nodes; FUZZ_SECONDS=60
-	$(Q)tests/deps clang libclang-rt-dev && mkdir -p $(B)/fuzz/corpus
-	$(Q)clang $(CPPFLAGS) -D_GNU_SOURCE -g -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all -o $(B)/fuzz/export $(FUZZ_SRC) \
+	$(Q)tests/deps clang-22 libclang-rt-22-dev && mkdir -p $(B)/fuzz/corpus
+	$(Q)clang-22 $(CPPFLAGS) -std=gnu23 -D_GNU_SOURCE -g -O1 -fsanitize=fuzzer,address,undefined -fno-sanitize-recover=all -o $(B)/fuzz/export $(FUZZ_SRC) \
 		$(L)/libbase.a $(PKG_LIBS)
 	$(Q)cd $(B)/fuzz && ./export -max_total_time=$(or $(FUZZ_SECONDS),60) -max_len=16384 corpus
 

@@ -67,7 +67,7 @@ static int control_run(struct ring *ring, int fd, uint32_t number,
 static int control_call(uint32_t number, struct ublk_command command, uint32_t limit_ms)
 {
 	int fd = open(UBLK_CONTROL_PATH, O_RDWR | O_CLOEXEC);
-	struct ring *ring;
+	struct ring *ring = nullptr;
 	int rc = fd < 0 ? -errno : ring_create(RING_IO_URING, CONTROL_RING_ENTRIES, &ring);
 
 	if (rc == 0) {
