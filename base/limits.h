@@ -18,19 +18,16 @@
 
 /*
  * Cluster protocol versions that this build speaks (R21). The cluster runs one of them; what a
- * version brought is not used below it. PROTOCOL_MAX= of make builds an older program.
+ * version brought is not used below it. PROTOCOL_MAX= of make builds a program with another highest one.
  * vxconfigd/api/feature.h lists what the later ones brought.
  */
-#define VX_PROTOCOL_MIN 27
+#define VX_PROTOCOL_MIN 28
 #ifndef VX_PROTOCOL_MAX
 #define VX_PROTOCOL_MAX 28
 #endif
 #define VX_PROTOCOL_TOO_OLD \
-	"the cluster runs a protocol below 27, which this release does not support: upgrade it " \
-	"to release 0.5.0 and run vxdctl upgrade first, or stop all nodes"
-#define VX_VXIOD_TOO_OLD \
-	"the running vxiod is older than release 0.5.0: deport the private disk groups of this " \
-	"node, and end it (systemctl stop vxha, or vxclustadm daemons --stop)"
+	"the cluster runs a protocol below 28, which this release does not support: upgrade it " \
+	"to release 0.6.0 and run vxdctl upgrade first, or stop all nodes"
 
 /* other versions that vxdctl support shows */
 #define VX_CONFIGD_VERSION 1 /* records on disk (DISK-FORMAT.md) */

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 
 #include "base/conf/conf.h"
-#include "base/conf/conf_level.h"
 #include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/limits.h"
@@ -162,7 +161,6 @@ int main(int argc, char **argv)
 		return 1;
 	}
 	rc = daemon_start(NAME, options.foreground, &daemon, &pid);
-	conf_level_note_new();
 	if (rc != 0) {
 		if (rc == -VX_E_BUSY) {
 			fprintf(stderr, NAME ": runs already as pid %d\n", (int)pid);

@@ -17,7 +17,6 @@
 #include <unistd.h>
 
 #include "base/conf/conf.h"
-#include "base/conf/conf_level.h"
 #include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/limits.h"
@@ -275,16 +274,14 @@ static int iod_main(struct daemon *daemon, struct conf *conf, const struct optio
 	if (conf_is_missing(conf, text)) {
 		log_warning("%s", text);
 	}
-
-	const enum conf_level level = conf_level_judge(conf, text);
-
-	if (level == CONF_LEVEL_REFUSED) {
-		log_err("%s", text);
+	if (conf_get_number(conf, CONF_compat) == 1) { /* V69 */
+		log_err("compat = 1 has ended: /dev/vx/dsk now has a page cache, so a program without O_DIRECT would miss or "
+			"overwrite the writes of other nodes. Point such programs at /dev/vx/rdsk, then set compat = 2 in "
+			"vxha.conf");
 		conf_free(conf);
 		log_stop();
 		return 1;
 	}
-	iod.level_is_unconfirmed = level == CONF_LEVEL_NEW;
 	rc = loop_create(&iod.loop);
 	if (rc == 0) {
 		rc = wiring_init(&iod, front_table);
@@ -403,7 +400,6 @@ int main(int argc, char **argv)
 		return 1;
 	}
 	rc = daemon_start("vxiod", options.foreground, &daemon, &pid);
-	conf_level_note_new();
 	if (rc != 0) {
 		if (rc == -VX_E_BUSY) {
 			fprintf(stderr, "vxiod: runs already as pid %d\n", (int)pid);

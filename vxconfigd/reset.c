@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Before the daemon's life begins: what speaks against its start, or against -r reset. */
+/* Before the daemon's life begins: what speaks against -r reset. */
 #include "vxconfigd/reset.h"
 
 #include <stdio.h>
@@ -10,7 +10,6 @@
 #include "base/limits.h"
 #include "base/log.h"
 #include "base/paths.h"
-#include "base/process/daemon.h"
 #include "base/timeouts.h"
 
 #define RESET_COOKIE 1
@@ -108,26 +107,6 @@ static int reset_check_volumes(char *out_reason)
 		snprintf(out_reason, VX_REASON_MAX, "vxiod serves volume %s of disk group %s",
 			 vol->name, vol->group);
 		rc = -VX_E_OPEN;
-	}
-	vx__ipc__free_unpacked(answer, NULL);
-	return rc;
-}
-
-int reset_check_vxiod(char *out_reason)
-{
-	Vx__IodQuery query = VX__IOD_QUERY__INIT;
-	Vx__Ipc question = VX__IPC__INIT, *answer;
-	int rc = 0;
-
-	query.block_driver = true;
-	question.body_case = VX__IPC__BODY_IOD_QUERY;
-	question.iod_query = &query;
-	if (daemon_running("vxiod") == 0 || reset_ask(IPC_IOD, &question, &answer) != 0) {
-		return 0; /* One that starts later is the installed program. */
-	}
-	if (answer->body_case == VX__IPC__BODY_IOD_REPORT && answer->iod_report->io_backend[0] == '\0') {
-		snprintf(out_reason, VX_REASON_MAX, VX_VXIOD_TOO_OLD);
-		rc = -VX_E_VERSION;
 	}
 	vx__ipc__free_unpacked(answer, NULL);
 	return rc;

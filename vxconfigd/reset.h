@@ -6,7 +6,5 @@
 /* 0: not in a cluster, and its vxiod serves no volume. -VX_E_RECONF, -VX_E_OPEN or an error of
  * base/ipc/ipc.h, with a text in out_reason (VX_REASON_MAX). Waits for the daemons' answers. */
 int reset_check(char *out_reason);
-/* R21: returns an error and its reason if the running vxiod is older than release 0.5.0, which names no back end. */
-int reset_check_vxiod(char *out_reason);
 
 #endif

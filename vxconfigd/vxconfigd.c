@@ -14,7 +14,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/conf/conf_level.h"
 #include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/id.h"
@@ -377,7 +376,7 @@ static int configd_begin(struct configd_main *main_state, const struct configd_o
 	pid_t pid = 0;
 	int rc = conf_read(NULL, &main_state->configd.conf, reason);
 
-	if (rc != 0 || reset_check_vxiod(reason) != 0) {
+	if (rc != 0) {
 		fprintf(stderr, "vxconfigd: %s\n", reason);
 		return 1;
 	}
@@ -390,7 +389,6 @@ static int configd_begin(struct configd_main *main_state, const struct configd_o
 		configd_kill_running();
 	}
 	rc = daemon_start(CONFIGD_NAME, options->foreground, &main_state->daemon, &pid);
-	conf_level_note_new();
 	if (rc == -VX_E_BUSY && options->kill && !options->foreground) {
 		/* R16: the killed one was the master's: vxclustd was quicker */
 		printf("vxconfigd: the old one ended; vxclustd has started a new one (pid %d)\n",

@@ -340,7 +340,7 @@ static void print_invalid(FILE *out, const Vx__Config *config)
 	fputc('\n', out);
 }
 
-/* V79. A vxconfigd of release 0.1.0 does not judge the redundancy. */
+/* V79 */
 static void print_degraded(FILE *out, const Vx__GroupInfo *group)
 {
 	size_t count = 0;

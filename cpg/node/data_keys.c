@@ -108,7 +108,7 @@ bool data_keys_choose(struct data_keys *keys, const struct key_holder *holder, s
 
 int data_keys_judge(const struct data_keys *keys, const Vx__Exports *exports)
 {
-	if (exports == NULL || !exports->has_links) {
+	if (exports == NULL) {
 		return 0;
 	}
 	if (exports->n_key_id == 0) {

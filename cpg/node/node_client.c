@@ -194,7 +194,7 @@ static bool port_keep(struct node *node, int index, const Vx__PortData *data, co
 	uint32_t self = cluster_node_place(&node->info, node->info.self);
 	uint64_t able = node->port_up[index];
 
-	if (data->round == 0 || port_client(index) != NODE_CONFIGD || !node->configd_rounds ||
+	if (data->round == 0 || port_client(index) != NODE_CONFIGD ||
 	    place >= VX_NODES_MAX || self >= VX_NODES_MAX) {
 		return false;
 	}
@@ -305,7 +305,6 @@ void node_client_registered(struct node *node, enum node_client client)
 	packet_view_free(words);
 }
 
-/* A client that does not know this message sees one without a body, and ignores it. */
 void node_client_ring_timing(struct node *node)
 {
 	Vx__Ipc msg = VX__IPC__INIT;
@@ -362,9 +361,7 @@ static void client_up(struct node *node, enum node_client client, struct ipc_pee
 		 ipc_peer_pid(peer));
 	if (client == NODE_IOD) {
 		node->iod_clean = reg->clean;
-		node->iod_is_old = !reg->has_links;
 	} else {
-		node->configd_rounds = reg->rounds;
 		node_configd_registered(node);
 	}
 	node_exports_tell(node, client);
@@ -497,7 +494,7 @@ static void client_on_message(void *ctx, struct ipc_peer *peer, const Vx__Ipc *m
 
 	enum node_client client = slot == &node->client[NODE_IOD] ? NODE_IOD : NODE_CONFIGD;
 
-	node_watch_hear(node, client, msg);
+	node_watch_hear(node, client);
 	if (msg->body_case == VX__IPC__BODY_STEP_ACK) {
 		node_work_ack(node, client, msg->step_ack);
 	} else if (msg->body_case == VX__IPC__BODY_PORT_SEND) {

@@ -55,7 +55,7 @@ static void exports_announce(struct node *node, bool repeats)
 	}
 	exports.n_disk = order.is_unknown ? 0 : exports.n_disk;
 	exports.port = conf_get_number(node->conf, CONF_data_port);
-	exports.has_links = true; /* Release 0.5.0 takes a node without it for an older one. */
+	exports.has_links = true; /* Release 0.6.0 takes a node without it for an older one. */
 	exports.link = order.number;
 	exports.n_link = order.count;
 	exports.key_id = key_id;

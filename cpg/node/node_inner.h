@@ -113,7 +113,7 @@ struct node_fencer_sync {
 
 struct node_watch {
 	struct loop_timer timer;
-	pid_t pid[NODE_CLIENTS]; /* that sends signs of life; 0: none does */
+	pid_t pid[NODE_CLIENTS]; /* that has sent the last sign of life; 0: none has */
 	uint32_t silent_ms[NODE_CLIENTS];
 };
 
@@ -226,11 +226,9 @@ struct node {
 	/* local clients */
 	struct ipc_server *server;
 	struct ipc_peer *client[NODE_CLIENTS];
-	bool configd_rounds;	   /* it takes several packets at once ... */
-	struct round_keeper kept;  /* ... these */
+	struct round_keeper kept; /* the answers that vxconfigd gets at once */
 	struct loop_timer kept_timer;
 	bool iod_clean;
-	bool iod_is_old; /* R21: it is older than release 0.5.0 */
 	uint64_t disks_hang_ms;	   /* R11: when it last said that a last mirror hangs */
 	bool configd_stopped; /* by hand: not lost */
 	bool configd_died;    /* and is to be started again */
@@ -302,7 +300,7 @@ void node_fencer_sync_delivered(struct node *node, uint64_t serial);
 bool node_fencer_sync_stalled(const struct node *node, uint64_t token);
 
 /* node_watch.c (R56) */
-void node_watch_hear(struct node *node, enum node_client client, const Vx__Ipc *msg);
+void node_watch_hear(struct node *node, enum node_client client);
 
 /* node_lease.c (R40) */
 void node_lease_on_view(struct node *node);

@@ -362,10 +362,6 @@ void node_start_try(void *ctx)
 		node_start_fail(node, -VX_E_AGAIN, reason);
 		return;
 	}
-	if (node->client[NODE_IOD] != NULL && node->iod_is_old) {
-		node_start_fail(node, -VX_E_VERSION, VX_VXIOD_TOO_OLD);
-		return;
-	}
 	rc = node_start_lacks(node, reason);
 	if (rc != 0) {
 		node_start_later(node, rc, reason);

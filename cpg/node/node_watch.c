@@ -50,16 +50,12 @@ static void watch_on_tick(void *ctx)
 	loop_timer_set(node->loop, &node->watch.timer, VX_WATCH_TICK_MS, watch_on_tick, node);
 }
 
-void node_watch_hear(struct node *node, enum node_client client, const Vx__Ipc *msg)
+void node_watch_hear(struct node *node, enum node_client client)
 {
 	struct node_watch *watch = &node->watch;
 
 	watch->silent_ms[client] = 0;
-	/* The vxconfigd of release 0.5.0 sends no signs of life, and is not watched. */
-	if (client == NODE_IOD ||
-	    (msg->body_case == VX__IPC__BODY_STEP_ACK && msg->step_ack->serial == 0)) {
-		watch->pid[client] = ipc_peer_pid(node->client[client]);
-	}
+	watch->pid[client] = ipc_peer_pid(node->client[client]);
 	if (!watch->timer.armed) {
 		loop_timer_set(node->loop, &watch->timer, VX_WATCH_TICK_MS, watch_on_tick, node);
 	}

@@ -338,10 +338,4 @@ void fault_make(void);
 void fault_look(void);
 const char *fault_name(enum dsim_fault_kind kind);
 
-/* Half of the seeds play a cluster that is being upgraded, whose new space follows V116 alone. */
-static inline uint32_t dsim_protocol(void)
-{
-	return dsim.options.seed / 2 % 2 == 0 ? VX_PROTOCOL_MAX : VX_PROTOCOL_MIN;
-}
-
 #endif

@@ -136,7 +136,7 @@ static void view_say(uint32_t node)
 	view.epoch = c.epoch;
 	view.master = c.master;
 	view.self = node;
-	view.protocol = dsim_protocol();
+	view.protocol = VX_PROTOCOL_MAX;
 	view.cold = (c.members & c.ran) == 0;
 	view.member = members;
 	view.joiner = joiner;

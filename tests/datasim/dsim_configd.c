@@ -86,7 +86,6 @@ void configd_init(void)
 	end_init();
 	detach_init();
 	c.s = sample_create(DSIM_DISKS_MAX);
-	c.s->env.protocol = dsim_protocol();
 	sample_do(c.s, "vxdg -s init data d0=dev0 d1=dev1 d2=dev2 d3=dev3 d4=dev4");
 	if (dsim_chance(30)) {
 		sample_do(c.s, "vxdg -g data set diskdetpolicy=local");
@@ -616,7 +615,7 @@ void configd_take_over(uint64_t epoch, uint32_t members, uint32_t joiners, uint3
 	}
 	c.members = members;
 	c.master = master;
-	new_space_carry(config, epoch, dsim_protocol(), true);
+	new_space_carry(config, epoch, true);
 	maps_carry(config, epoch, true);
 	since_carry(config, epoch, false);
 	if (joiners != 0 || c.loaded == 0) {

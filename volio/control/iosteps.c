@@ -19,7 +19,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/conf/conf_level.h"
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/mutant.h"
@@ -623,16 +622,8 @@ void steps_poke(struct cluster *cluster)
 /* Returns why this node must do no I/O in the view, or NULL. */
 static const char *view_obstacle(const struct cluster *cluster)
 {
-	if (cluster->view == NULL) {
-		return NULL;
-	}
-	if (cluster->view->protocol < VX_PROTOCOL_MIN) { /* R21: vxclustd is of an older release. */
-		return VX_PROTOCOL_TOO_OLD;
-	}
-	if (cluster->view->protocol == 27 && cluster->iod->level_is_unconfirmed) { /* V69 */
-		return "the cluster runs protocol 27, and so may have level 1: " CONF_LEVEL_DANGER;
-	}
-	return NULL;
+	/* R21: vxclustd is of an older release. */
+	return cluster->view != NULL && cluster->view->protocol < VX_PROTOCOL_MIN ? VX_PROTOCOL_TOO_OLD : NULL;
 }
 
 void iosteps_run(struct cluster *cluster, const Vx__StepRun *run)

@@ -91,16 +91,12 @@ static void anchors_each(void (*fn)(const char *anchor, const char *name))
 	}
 }
 
-/* A killed vxiod of release 0.5.0 leaves nodes in a directory blk, where the link belongs. */
 static void nodes_cleanup(const char *anchor, const char *name)
 {
-	static const char *const directories[] = { "dsk", "blk" };
 	char path[PATH_MAX];
 
-	for (size_t i = 0; i < VX_COUNT_OF(directories); i++) {
-		snprintf(path, sizeof(path), "%s/%s%s", path_device_dir(), directories[i], name);
-		node_remove(path, volume_facts_node_device(anchor));
-	}
+	snprintf(path, sizeof(path), "%s/dsk%s", path_device_dir(), name);
+	node_remove(path, volume_facts_node_device(anchor));
 }
 
 static void anchor_cleanup(const char *anchor, const char *name)

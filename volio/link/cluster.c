@@ -307,12 +307,11 @@ void cluster_on_port_event(struct cluster *cluster, const Vx__PortEvent *event)
 	}
 }
 
-/* An older vxclustd sends none. */
 static void cluster_on_ring_timing(struct cluster *cluster, const Vx__RingTiming *timing)
 {
-	uint32_t stall_ms = timing != NULL ? timing->stall_ms : 0;
+	uint32_t stall_ms = timing->stall_ms;
 
-	cluster->pause_ms = timing != NULL ? stall_ms - timing->vote_ms : 0;
+	cluster->pause_ms = stall_ms - timing->vote_ms;
 	if (stall_ms != cluster->stall_ms) {
 		log_info("vxclustd: Corosync may stall for %u ms", stall_ms);
 		cluster->stall_ms = stall_ms;

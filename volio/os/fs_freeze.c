@@ -177,9 +177,7 @@ static bool gfs2_has_lower_node(const char *directory)
 
 /*
  * One node freezes a GFS2 for all, and a second freeze would wait for its thaw. That is the node
- * with the lowest id, and the others wait for the freeze. It also takes a lock on the root
- * directory, for which the nodes of older releases compete. That lock alone is not enough, because
- * each node gets it under the mount option localflocks.
+ * with the lowest id, and the others wait for the freeze.
  */
 static void freeze_gfs2(int record_fd, int mount_fd, dev_t device, struct fs_freeze_reply *reply)
 {
@@ -187,16 +185,7 @@ static void freeze_gfs2(int record_fd, int mount_fd, dev_t device, struct fs_fre
 	char directory[PATH_MAX];
 
 	gfs2_find_directory(device, directory);
-	for (;;) {
-		if (!gfs2_has_lower_node(directory)) {
-			if (flock(mount_fd, LOCK_EX | LOCK_NB) == 0) {
-				break;
-			}
-			if (errno != EWOULDBLOCK) {
-				reply_fail(reply, -errno, "flock");
-				return;
-			}
-		}
+	while (gfs2_has_lower_node(directory)) {
 		if (gfs2_is_frozen(directory) || poll(&release, 1, TURN_POLL_MS) != 0) {
 			return;
 		}

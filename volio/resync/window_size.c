@@ -35,7 +35,6 @@ void window_size_begin_window(struct window_size *size)
 	size->is_busy = false;
 }
 
-/* A node of an older release does not say whether it is idle. */
 void window_size_take_load(struct window_size *size, Vx__NodeLoad load)
 {
 	if (load != VX__NODE_LOAD__LOAD_IDLE) {

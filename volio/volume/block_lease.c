@@ -269,8 +269,7 @@ static bool lease_cache_is_dirty(struct volume *volume, int error)
 	if (error != -ENOSYS) {
 		return error != 0;
 	}
-	return atomic_load(&volume->vio->lease.write_waits) ||
-	       (volume->lease.is_suspect && user != NULL && user->pid != 0);
+	return atomic_load(&volume->vio->lease.write_waits) || (user != NULL && user->pid != 0);
 }
 
 static void lease_on_inspected(struct gather *gather)
@@ -298,14 +297,7 @@ static void lease_on_granted(void *ctx)
 	loop_timer_cancel(&lease->timer);
 	lease->awaits_device = false;
 	lease_collect_opens(volume);
-
-	/* A node of protocol 27 announces no use, so the device may have stayed writable. */
-	const bool was_guarded =
-		cluster_view(volume->group->iod->cluster)->protocol > 27 && !LIFE_MUTANT(V101_KEEP);
-	const bool is_fresh =
-		(was_guarded || lease->is_opened || lease->search.may_ask) && !lease->is_suspect;
-
-	if (is_fresh || !volume->conf->exclusive) {
+	if ((!lease->is_suspect && !LIFE_MUTANT(V101_KEEP)) || !volume->conf->exclusive) {
 		lease_decide(volume, 0);
 		return;
 	}

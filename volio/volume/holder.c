@@ -245,10 +245,8 @@ static void announcement_add(struct volume *volume, void *ctx)
 	}
 	holder->told = use.kind;
 	holder->told_epoch = epoch;
-	if (cluster_view(cluster)->protocol > 27) { /* An older node confirms nothing. */
-		use.serial = ++holder->serial;
-		holder->unconfirmed = cluster_members(volume->group, member);
-	}
+	use.serial = ++holder->serial;
+	holder->unconfirmed = cluster_members(volume->group, member);
 	announcement_put(ctx, volume, use);
 }
 

@@ -103,7 +103,6 @@ struct iod {
 	bool marks_left; /* shared volumes went, and not all of their regions were clean (V16) */
 	bool differs_left; /* ... or one without a log had something to recover (V49) */
 	bool stopping; /* on the way out */
-	bool level_is_unconfirmed; /* V69: the node stays out of a cluster of protocol 27 */
 };
 
 struct iod_group *iod_group(const struct iod *iod, const char *dgid);

@@ -14,12 +14,7 @@
  *
  * Only what came after VX_PROTOCOL_MIN has a row. docs/upgrading.md lists the same features.
  */
-#define FEATURES(X) \
-	X(NEW_SPACE, 28, "the zeroing of new space") \
-	X(COPY_CAUSES, 28, NULL) \
-	X(MESSAGE_PARTS, 28, NULL) \
-	X(SHUT_OUT, 28, NULL) \
-	X(MANAGED_IMPORT, 28, NULL)
+#define FEATURES(X)
 
 enum feature {
 	FEATURE_NONE, /* Every protocol has it. */

@@ -95,7 +95,7 @@
 	X(SIZE_RANGE, 1026, SYNTAX, "%s: not a possible size: 1 sector to 8 EiB") \
 	X(LIMIT, 1027, FULL, "Disk group %s: at most %u %s are possible") \
 	X(TOO_LARGE, 1028, FULL, "Disk group %s: too large for one change: name fewer objects (a change may fill a fifth of " \
-	  "the private region, up to 6 MiB, but only 60 KiB until you run vxdctl upgrade)") \
+	  "the private region, up to 6 MiB)") \
 	X(CONFIG_FULL, 2254, FULL, "Disk group %s: the configuration may fill only a third of the private region of disk %s: remove " \
 	  "objects, or replace that disk with one that has a larger privlen (vxdisk setup)") \
 	X(OPTION_UNKNOWN, 1029, USAGE, "%s: option %s is not known; usage: %s") \

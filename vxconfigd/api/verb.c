@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "vxconfigd/api/request.h"
 
-/* Every change takes these, also from an older utility. They do not concern a verb's usage. */
+/* Every change takes these. They do not concern a verb's usage. */
 #define COMMON_FLAGS "dry-run f b q v"
 
 #define VERB_TABLE

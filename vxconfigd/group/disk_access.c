@@ -7,7 +7,6 @@
 #include "base/model/records.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/context.h"
 
 struct disk_access *disk_access_of(struct configd *configd)

@@ -13,7 +13,6 @@
 #include "base/paths.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/link/message_parts.h"
 #include "vxconfigd/link/standalone.h"
 
@@ -36,7 +35,6 @@ struct clust {
 	uint32_t stall_ms;
 	uint64_t idle_ms; /* since when no step has run; UINT64_MAX: one runs */
 	uint64_t epoch; /* of the last view */
-	uint32_t protocol;
 	struct arrival arrival[2 * VX_NODES_MAX];
 };
 
@@ -173,12 +171,11 @@ static void clust_on_message(void *ctx, const Vx__Ipc *msg)
 			clust_drop_parts(clust); /* R2: the rest will not come. */
 		}
 		clust->epoch = view->epoch;
-		clust->protocol = view->protocol;
 	}
 	if (view != NULL && view->protocol < VX_PROTOCOL_MIN) { /* R21: a vxclustd of an older release has started this program. */
 		clust_abort(clust, VX_PROTOCOL_TOO_OLD);
 	} else if (msg->body_case == VX__IPC__BODY_REGISTERED) {
-		clust->stall_ms = msg->registered->ring_timing != NULL ? msg->registered->ring_timing->stall_ms : 0;
+		clust->stall_ms = msg->registered->ring_timing->stall_ms;
 		clust->ops->registered(clust->ctx, msg->registered);
 	} else if (msg->body_case == VX__IPC__BODY_RING_TIMING) {
 		clust->stall_ms = msg->ring_timing->stall_ms;
@@ -306,7 +303,7 @@ static int clust_send_port(struct clust *clust, uint32_t port, uint32_t to, uint
 	data.round = round;
 	data.data.data = proto_pack(body, &data.data.len);
 
-	const bool splits = data.data.len > message_part_bytes() && protocol_has(clust->protocol, FEATURE_MESSAGE_PARTS);
+	const bool splits = data.data.len > message_part_bytes();
 	const int rc = splits ? clust_send_parts(clust, &data) : clust_send_packet(clust, &data);
 
 	free(data.data.data);

@@ -14,8 +14,8 @@
 
 /*
  * Names in the reply the operations that belong to the request, by the "awaits" of its verb. The
- * master does that when it plans. The utility does it if the reply names none, because the master
- * is of an older release or its reply was lost. before may be NULL for AWAITS_NEW_VOLUME.
+ * master does that when it plans. The utility does it if the reply names none, because the master's
+ * reply was lost. before may be NULL for AWAITS_NEW_VOLUME.
  */
 void operations_name(const Vx__Request *request, const Vx__Config *before, const Vx__Config *after,
 		     Vx__Reply *reply);

@@ -125,9 +125,9 @@ static int plan_check_words(struct plan_work *work, const struct verb *verb)
 	return error ?: attributes_decode(verb, request, &work->attrs, work->reply);
 }
 
-size_t plan_room(const Vx__Config *config, uint32_t protocol)
+size_t plan_room(const Vx__Config *config)
 {
-	uint64_t room = protocol_has(protocol, FEATURE_MESSAGE_PARTS) ? VX_PORT_MSG_MAX : VX_CPG_MSG_MAX;
+	uint64_t room = VX_PORT_MSG_MAX;
 
 	/* The journal has a quarter of the private region, and a copy may move to any disk. */
 	for (size_t i = 0; config != NULL && i < config->n_dm; i++) {
@@ -140,7 +140,7 @@ size_t plan_room(const Vx__Config *config, uint32_t protocol)
 static bool plan_fits(const struct plan_work *work)
 {
 	const bool is_divided = request_is(work->request, VERB_vxvol_startall) || request_is(work->request, VERB_vxvol_stopall);
-	const size_t room = is_divided ? VX_CPG_MSG_MAX : plan_room(work->before, work->env->protocol);
+	const size_t room = is_divided ? VX_CPG_MSG_MAX : plan_room(work->before);
 	const struct plan *plan = work->plan;
 	Vx__Propose propose = VX__PROPOSE__INIT;
 

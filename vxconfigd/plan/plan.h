@@ -31,7 +31,7 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request,
 bool plan_is_change(const Vx__Request *request);
 
 /* R18: returns the bytes that the proposal of a change may have. config is NULL for a new group. */
-size_t plan_room(const Vx__Config *config, uint32_t protocol);
+size_t plan_room(const Vx__Config *config);
 
 /* Returns the group of -g or of vxdg's operand, or NULL. The name belongs to the request. */
 const char *plan_group(const Vx__Request *request);

@@ -106,14 +106,10 @@ static bool volume_may_hold_data(const Vx__Config *config, const Vx__Vol *vol)
 	       (volume_plexes(config, vol).current == 0 && !volume_is_plexless(config, vol));
 }
 
-/*
- * As in VxVM, only a started volume of the usage type gen can shrink without -f. A utility of
- * release 0.5.0 at its level 1 counts on the refusal for every type.
- */
-static bool cut_needs_force(const struct plan_work *work, const Vx__Vol *vol)
+/* As in VxVM, only a started volume of the usage type gen can shrink without -f. */
+static bool cut_needs_force(const Vx__Vol *vol)
 {
-	return strcmp(vol->usetype, "gen") != 0 || !volume_is_started(vol) ||
-	       vol->snapshot_of != 0 || work->request->compat < 2;
+	return strcmp(vol->usetype, "gen") != 0 || !volume_is_started(vol) || vol->snapshot_of != 0;
 }
 
 static int judge_volume(struct plan_work *work, const Vx__Vol *old, const Vx__Vol *vol)
@@ -132,7 +128,7 @@ static int judge_volume(struct plan_work *work, const Vx__Vol *old, const Vx__Vo
 	if (!volume_may_hold_data(work->before, old)) {
 		return 0;
 	}
-	return cut_needs_force(work, old) && !is_forced(work)
+	return cut_needs_force(old) && !is_forced(work)
 		       ? plan_say(work, SHRINK_LOSES, old->name, size_format_exact(vol->len).text)
 		       : judge_content(work, &target);
 }

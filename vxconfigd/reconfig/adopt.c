@@ -13,7 +13,6 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/link/iod_link.h"
 #include "vxconfigd/metadata/handover.h"
@@ -248,11 +247,11 @@ static bool adopt_may_be_outdated(const struct group *group)
 {
 	const Vx__View *view = group->configd->cluster.view;
 
-	return view != NULL && view->outnumbered && protocol_has(view->protocol, FEATURE_SHUT_OUT) && group->loaded &&
+	return view != NULL && view->outnumbered && group->loaded &&
 	       (group->config == NULL || group->config->dg->fss) && !LIFE_MUTANT(R58_STALE);
 }
 
-/* T20: nothing may be changed for now; what runs goes on, the same on all nodes. An older master tells no hash. */
+/* T20: nothing may be changed for now; what runs goes on, the same on all nodes. */
 static void adopt_disabled(struct adopt *adopt, struct group *group)
 {
 	const Vx__GroupView *view = adopt->view;
@@ -452,7 +451,7 @@ static Vx__Config *adopt_from_memory(const struct group *group, const Vx__Config
 		proto_free(config->dg->history);
 		config->dg->history = proto_clone(view->history);
 	}
-	new_space_carry(config, view->epoch, group->configd->cluster.view->protocol, true);
+	new_space_carry(config, view->epoch, true);
 	maps_carry(config, view->epoch, true);
 	since_carry(config, view->epoch, false);
 	adopt_leave_out(config, group->configd->cluster.view, view);

@@ -12,7 +12,6 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/group/leaving.h"
 #include "vxconfigd/group/shelf.h"
@@ -65,7 +64,7 @@ static bool survey_can_shut_out(const struct survey *survey)
 		count += !group->gone;
 	}
 	return count > 0 && count == survey->shut_groups && survey->other_groups == 0 && configd->cluster.member &&
-	       !configd->is_private && protocol_has(configd->cluster.view->protocol, FEATURE_SHUT_OUT);
+	       !configd->is_private;
 }
 
 static void survey_answered(struct survey *survey)

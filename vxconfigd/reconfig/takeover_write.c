@@ -11,7 +11,6 @@
 #include "base/log.h"
 #include "base/model/own_name.h"
 #include "base/proto.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/metadata/placement/copies_place.h"
 #include "vxconfigd/metadata/placement/hosts.h"
@@ -182,9 +181,6 @@ void takeover_leave_out(Vx__Config *config, const Vx__View *view, bool by_sight,
 		losses_leave_out(config, is_seen, ctx, runs);
 	}
 	config_follow(before, config);
-	if (!protocol_has(view->protocol, FEATURE_COPY_CAUSES)) {
-		full_copy_keep_causes(before, config);
-	}
 	if (!runs) { /* else each node tells what it loses, when it takes the content over */
 		losses_tell(before, config);
 	}
@@ -270,7 +266,7 @@ void takeover_store(struct takeover_group *item)
 		item->equal = false; /* a log may have gone, with what it knew */
 	}
 	item->equal = item->equal && equal_counts(item->config, disk_is_seen, configd->disks);
-	new_space_carry(item->config, view->epoch, configd->cluster.view->protocol, !item->forced);
+	new_space_carry(item->config, view->epoch, !item->forced);
 	maps_carry(item->config, view->epoch, !item->forced);
 	since_carry(item->config, view->epoch, item->forced);
 	if (takeover_by_sight(item)) {

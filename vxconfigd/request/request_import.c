@@ -11,7 +11,6 @@
 #include "base/model/own_name.h"
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/api/feature.h"
 #include "base/text.h"
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/metadata/placement/copies_place.h"
@@ -211,7 +210,7 @@ static int import_propose(struct import *import, Vx__Config *config, bool is_new
 	moves_follow(config);
 	since_carry(config, config->epoch, 0); /* T19: who used it meanwhile is not known */
 	snapshot_import(config, cview_epoch(&configd->cluster), is_newest);
-	new_space_carry(config, cview_epoch(&configd->cluster), request_protocol(configd), is_newest);
+	new_space_carry(config, cview_epoch(&configd->cluster), is_newest);
 	maps_carry(config, cview_epoch(&configd->cluster), is_newest);
 	losses_tell(found, config);
 	exports_record_hosts(configd, config);
@@ -221,8 +220,7 @@ static int import_propose(struct import *import, Vx__Config *config, bool is_new
 	group_config_own(configd, config);
 	propose->temporary = config->dg->temporary = request_flags(req->request).temporary;
 	propose->locked_s = config->dg->locked_s;
-	propose->is_managed = group_is_managed(config->dg) && !LIFE_MUTANT(T45_IMPORT) &&
-			      protocol_has(configd->cluster.view->protocol, FEATURE_MANAGED_IMPORT);
+	propose->is_managed = group_is_managed(config->dg) && !LIFE_MUTANT(T45_IMPORT);
 	config->epoch = cview_epoch(&configd->cluster);
 	config->seq++;
 	if (!is_newest) {

@@ -104,14 +104,14 @@ void request_propose_change(struct request *req)
 
 int request_propose_fits(struct request *req)
 {
-	if (vx__propose__get_packed_size(req->propose) > plan_room(req->group->config, request_protocol(req->configd)) - 64) {
+	if (vx__propose__get_packed_size(req->propose) > plan_room(req->group->config) - 64) {
 		return message_add(req->reply, req->request->tool, MSG_TOO_LARGE,
 				   req->propose->group);
 	}
 	return 0;
 }
 
-uint32_t request_protocol(const struct configd *configd)
+static uint32_t request_protocol(const struct configd *configd)
 {
 	return configd->cluster.member ? configd->cluster.view->protocol : VX_PROTOCOL_MAX;
 }

@@ -151,8 +151,6 @@ bool request_import_may(const struct group *group, const Vx__Request *request);
 const Vx__Request *request_import_waiting(const struct configd *configd, const char *dgid);
 /* vxdg import of a group that is there: why not, and what would do. */
 void request_import_refuse(struct request *req, const struct group *group);
-/* Returns the protocol that the cluster runs. */
-uint32_t request_protocol(const struct configd *configd);
 
 /* As request_plan(), for vxdg import. */
 void request_plan_import(struct request *req, void (*done)(struct request *req, int error));

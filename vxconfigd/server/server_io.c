@@ -53,11 +53,6 @@ static enum io_what io_what(const Vx__Request *request)
 	return IO_TASKS; /* a newer release may ask for more: it sees that this is something else */
 }
 
-static bool io_is_answer(enum io_what what, const Vx__IodReport *report)
-{
-	return what == IO_PATHS ? report->paths : what == IO_AUDIT ? report->audits : true;
-}
-
 /* One question to all nodes. */
 struct io_round {
 	TAILQ_ENTRY(io_round) next;
@@ -195,9 +190,7 @@ static void io_round_take(struct io_round *round, size_t index, const Vx__IodRep
 	round->waiting[index] = 0;
 	free(round->parts[index].data);
 	round->parts[index] = (ProtobufCBinaryData){ 0 };
-	if (report != NULL && !io_is_answer(io_what(round->ask->request), report)) {
-		proto_string_set(&node->error, "its vxconfigd is of an older release");
-	} else if (report != NULL) {
+	if (report != NULL) {
 		node->io = proto_clone(report);
 		io_name_disks(round->ask->configd, node->io);
 		io_describe_tasks(round->ask->configd, node->io);

@@ -94,7 +94,6 @@ static const char *keys_in_use(const char *first, const char *second, size_t *ou
 		for (const char *key = i == 0 ? first : second; *key != '\0'; key++) {
 			data_keys_add(&keys[i], (const uint8_t *)key, 1);
 		}
-		announced[i].has_links = true;
 		announced[i].key_id = id[i];
 		announced[i].n_key_id = data_keys_list(&keys[i], id[i]);
 	}

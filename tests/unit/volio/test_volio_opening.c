@@ -454,16 +454,13 @@ START_TEST(the_pages_of_an_unreported_open_stay)
 }
 END_TEST
 
-/* The pages date from an open that was refused, or from an unreported one beside a node that announces no use. */
-START_LOOP_TEST(suspect_pages_reach_no_disk, 0, 2)
+/* The pages date from an open that was refused. */
+START_TEST(suspect_pages_reach_no_disk)
 {
 	cache_open(-ESTALE);
-	world.view.protocol = _i == 0 ? VX_PROTOCOL_MAX : 27;
-	if (_i == 0) {
-		open_ask("data/v: mounted at /mnt");
-		block_lease_opened(world.volume);
-		hand_turn();
-	}
+	open_ask("data/v: mounted at /mnt");
+	block_lease_opened(world.volume);
+	hand_turn();
 	lease_ask("");
 	ck_assert_int_eq(read_result, -EIO);
 	block_read();
@@ -481,7 +478,7 @@ END_TEST
 START_LOOP_TEST(an_older_kernel_purges_before_a_write, 0, 2)
 {
 	cache_open(-ENOSYS);
-	world.view.protocol = 27;
+	world.volume->lease.is_suspect = true;
 	world.volume->vio->lease.write_waits = _i == 1;
 	lease_ask("");
 	ck_assert_int_eq(cache.purge != NULL, _i == 1);

@@ -60,33 +60,31 @@ START_TEST(only_a_report_of_the_present_pass_counts)
 }
 END_TEST
 
-START_TEST(old_bytes_stay_on_request_and_below_the_protocol)
+START_TEST(old_bytes_stay_on_request)
 {
 	struct sample *s = sample_with_group();
 
 	sample_do(s, "vxassist -g data make v 8m init=active");
 	ck_assert_ptr_null(space_of(s));
-	s->env.protocol = 27;
-	sample_do(s, "vxassist -g data growby v 8m");
-	ck_assert_ptr_null(space_of(s));
 	sample_free(s);
 }
 END_TEST
 
+/* Release 0.5.0 and older ones begin an epoch without carrying the pass into it. */
 static const struct {
-	uint32_t protocol;
-	bool is_trusted, stays;
-} carries[] = { { 28, true, true }, { 28, false, false }, { 27, true, false } };
+	bool is_carried, is_trusted, stays;
+} carries[] = { { true, true, true }, { true, false, false }, { false, true, false } };
 
-START_LOOP_TEST(a_pass_outlasts_only_a_trusted_view_of_its_protocol, 0, VX_COUNT_OF(carries))
+START_LOOP_TEST(a_pass_outlasts_only_a_trusted_view_that_carries_it, 0, VX_COUNT_OF(carries))
 {
 	struct sample *s = sample_with_group();
 
 	sample_do(s, "vxassist -g data make v 8m");
-	new_space_carry(s->config, s->config->epoch + 1, carries[_i].protocol,
-			carries[_i].is_trusted);
+	if (carries[_i].is_carried) {
+		new_space_carry(s->config, s->config->epoch + 1, carries[_i].is_trusted);
+	}
 	s->config->epoch++;
-	new_space_carry(s->config, s->config->epoch + 1, 28, true);
+	new_space_carry(s->config, s->config->epoch + 1, true);
 	s->config->epoch++;
 	ck_assert((space_of(s) != NULL) == carries[_i].stays);
 	sample_free(s);

@@ -425,7 +425,7 @@ START_TEST(long_messages_are_cut)
 }
 END_TEST
 
-/* R18, R21 */
+/* R18 */
 START_TEST(a_change_may_be_larger_than_a_packet)
 {
 	char line[8192] = "vxvol -g data stop", make[96];
@@ -435,13 +435,10 @@ START_TEST(a_change_may_be_larger_than_a_packet)
 		sample_do(s, make);
 		text_append(line, sizeof(line), " v%d-with-a-long-name", i);
 	}
-	s->env.protocol = 27;
-	sample_refuse(s, line, MSG_TOO_LARGE, "60 KiB until you run vxdctl upgrade");
-	s->env.protocol = 28;
 	sample_do(s, line);
 	ck_assert_uint_gt(vx__delta__get_packed_size(s->plan->delta), VX_CPG_MSG_MAX);
 	s->config->dm[1]->priv_len = VX_PRIV_LEN_MIN;
-	ck_assert_uint_eq(plan_room(s->config, 28), VX_PRIV_LEN_MIN * VX_SECTOR / 5);
+	ck_assert_uint_eq(plan_room(s->config), VX_PRIV_LEN_MIN * VX_SECTOR / 5);
 }
 END_TEST
 

@@ -189,7 +189,6 @@ static int ask_membership(struct ipc_call *call, struct json_object *facts)
 	return rc;
 }
 
-/* The vxiod of an earlier release leaves the fields empty that it does not know. */
 static int ask_block_driver(struct ipc_call *call, struct json_object *facts)
 {
 	Vx__IodQuery query = VX__IOD_QUERY__INIT;

@@ -312,7 +312,7 @@ static void command_take_caller(Vx__Request *request, int argc, char **argv)
 		used += length > 0 ? (size_t)length : 0;
 	}
 	request->command_line = line;
-	request->compat = 2; /* A master of release 0.5.0 would take 0 for its level 1. */
+	request->compat = 2; /* A master of release 0.6.0 would take 0 for a utility of level 1. */
 	request->uid = getuid();
 	request->pid = (uint32_t)getpid();
 	request->txid.data = heap_zero(1, ID_BYTES);

@@ -141,7 +141,6 @@ static bool stat_is_chosen(const struct stat_choice *choice, const struct stat_r
 	       (related->count > 0 && bsearch(&key, related->key, related->count, sizeof(char *), stat_compare_keys) != NULL);
 }
 
-/* An older vxiod does not tell it. */
 static void stat_take_took(uint64_t *value, const uint64_t *took, size_t count)
 {
 	for (size_t i = 0; i < count && i < VX_TOOK_CLASSES; i++) {

@@ -17,7 +17,7 @@ struct file_system {
 	char mount_point[PATH_MAX]; /* "": it is not mounted in this mount namespace */
 	bool read_only;		    /* the device, or each of its mounts */
 	uint64_t block_bytes;	    /* 0: not known */
-	bool driver_grows_in_use;   /* as vxiod reports it; that of 0.2.0 never does */
+	bool driver_grows_in_use;   /* as vxiod reports it */
 };
 
 struct file_system_kind {

@@ -174,7 +174,7 @@ void since_carry(Vx__Config *config, uint64_t epoch, bool end_all)
 		vol->since_epoch = volume[i].lacked ? epoch : 0;
 	}
 	config->epoch = epoch;
-	/* Each member computes an ordinary view by itself, and those of protocol 27 record no cause. */
+	/* Each member computes an ordinary view by itself, and in protocol 28 none records a cause. */
 	since_end(config, volume, end_all ? FULL_COPY_IMPORT : FULL_COPY_NOT_RECORDED);
 	free(volume);
 }

@@ -116,12 +116,3 @@ void full_copy_explain(Vx__Config *config)
 		}
 	}
 }
-
-void full_copy_keep_causes(const Vx__Config *before, Vx__Config *after)
-{
-	for_each_plex (plex, after) {
-		const Vx__Plex *old = config_plex_rid(before, plex->rid);
-
-		plex->full_copy_cause = old != NULL ? old->full_copy_cause : FULL_COPY_NONE;
-	}
-}

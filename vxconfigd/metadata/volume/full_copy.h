@@ -73,7 +73,5 @@ void full_copy_apply(Vx__Plex *plex, enum full_copy_cause cause);
 void full_copy_follow(const Vx__Config *before, Vx__Config *after);
 /* Puts the causes of the copies that a plan begins into words, for the log and for vxtask. */
 void full_copy_explain(Vx__Config *config);
-/* R21: takes back what a change did to the causes, where a node that has none computes it too. */
-void full_copy_keep_causes(const Vx__Config *before, Vx__Config *after);
 
 #endif

@@ -6,7 +6,6 @@
 
 #include "base/mutant.h"
 #include "base/proto.h"
-#include "vxconfigd/api/feature.h"
 #include "vxconfigd/metadata/record/record.h"
 
 void new_space_end(Vx__Vol *vol)
@@ -66,12 +65,8 @@ void new_space_follow(const Vx__Config *before, Vx__Config *after)
 	}
 }
 
-/* Below its protocol the records must stay as an older node leaves them: with the old epoch. */
-void new_space_carry(Vx__Config *config, uint64_t epoch, uint32_t protocol, bool is_trusted)
+void new_space_carry(Vx__Config *config, uint64_t epoch, bool is_trusted)
 {
-	if (!protocol_has(protocol, FEATURE_NEW_SPACE)) {
-		return;
-	}
 	for_each_volume (vol, config) {
 		if (is_trusted && volume_new_space(config, vol) != NULL) {
 			vol->new_space->epoch = epoch;

@@ -10,6 +10,6 @@ void new_space_end(Vx__Vol *vol);
 bool new_space_advance(const Vx__Config *config, Vx__Vol *vol, uint64_t number, uint64_t sector);
 void new_space_follow(const Vx__Config *before, Vx__Config *after);
 /* The configuration is about to get that epoch, in a cluster of that protocol. */
-void new_space_carry(Vx__Config *config, uint64_t epoch, uint32_t protocol, bool is_trusted);
+void new_space_carry(Vx__Config *config, uint64_t epoch, bool is_trusted);
 
 #endif

@@ -107,8 +107,7 @@ static uint64_t whole_gains(const struct plan_work *work, const Vx__Vol *vol)
 
 static bool plan_zeroes_new_space(const struct plan_work *work)
 {
-	return work->zeroes_new_space && work->env != NULL &&
-	       protocol_has(work->env->protocol, FEATURE_NEW_SPACE);
+	return work->zeroes_new_space && work->env != NULL;
 }
 
 static bool pass_is_slow(const struct plan_work *work, const Vx__Vol *vol)

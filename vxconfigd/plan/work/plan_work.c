@@ -43,12 +43,6 @@ int plan_attr_bad(struct plan_work *work, const struct value *value, const char 
 	return plan_say(work, ATTR_INVALID, value->key, value->text, why);
 }
 
-int plan_check_feature(struct plan_work *work, enum feature feature, const char *subject)
-{
-	return feature_check(feature, work->env->protocol, work->request->tool,
-			     subject ?: plan_group_name(work), work->reply);
-}
-
 int plan_find_volume(struct plan_work *work, const char *name, Vx__Vol **out_vol)
 {
 	Vx__Vol *vol = config_vol(work->after, name);

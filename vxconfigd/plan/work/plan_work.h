@@ -57,8 +57,6 @@ int plan_check_twice(struct plan_work *work, size_t first);
 const char *plan_group_name(const struct plan_work *work);
 /* Adds ATTR_INVALID for an attribute that is given. */
 int plan_attr_bad(struct plan_work *work, const struct value *value, const char *why);
-/* Refuses a feature that the cluster's protocol lacks. The message names the subject; NULL: the group. */
-int plan_check_feature(struct plan_work *work, enum feature feature, const char *subject);
 
 /* Objects of `after` by name, or the message that they do not exist. */
 int plan_find_volume(struct plan_work *work, const char *name, Vx__Vol **out_vol);
