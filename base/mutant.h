@@ -130,7 +130,6 @@
 	X(R21_UPGRADE, CORE, "the protocol is raised to what all members speak", NULL) \
 	X(R22_LOOK, CORE, "a view for a joiner waits until it is known whether it may join", \
 	  "it costs a reconfiguration: who cannot take part aborts in step 4") \
-	X(R22_SILENT, CORE, "a joiner that asks nothing is taken in after a while", NULL) \
 	X(R23_ALL, CORE, "all answers that were kept are handed over", NULL) \
 	X(T1_UP, CORE, "every vxconfigd is up", \
 	  "the second line: the queue of requests looks before (kick)") \

@@ -118,7 +118,6 @@
 #define VX_ROUND_MS 20		  /* an answer for a client waits so long for those of the others (R23) */
 #define VX_BUSY_MS 2000		  /* who lets others wait says that it goes on */
 #define VX_MUTE_MS 8000		  /* no word at all: that vxclustd hangs; longer if Corosync stalls */
-#define VX_ADMIT_MS 1000	  /* a joiner that did not ask speaks an older program */
 #define VX_JOIN_AGAIN_MS 1000	  /* who was refused for a reason that may pass tries again */
 #define VX_JOIN_AGAIN_MAX_MS 15000 /* ... twice as late each time, to this */
 #define VX_ABORTS_AT_ONCE 3	   /* who aborted by itself joins again at once so often; then after */

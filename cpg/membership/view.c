@@ -437,9 +437,6 @@ static void view_on_timer(struct view_core *core, enum view_timer timer, struct 
 	case VT_LOOK:
 		core->look_waits = false;
 		return;
-	case VT_ADMIT:
-		view_admit_timer(core, fx);
-		return;
 	case VT_BUSY:
 	case VT_MUTE:
 		view_watch_timer(core, timer, fx);

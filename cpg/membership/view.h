@@ -156,7 +156,6 @@ enum view_timer {
 	VT_BUSY,
 	VT_MUTE,
 	VT_JOIN,
-	VT_ADMIT,
 	VT_LOOK,
 	VT_COUNT
 };

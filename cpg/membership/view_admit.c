@@ -5,7 +5,7 @@
  *   a fresh node: ASK -> the master of an open view: its vxconfigd looks -> REFUSE
  *                                                    or: a view is begun (R9)
  *
- * Who asked nothing for VX_ADMIT_MS speaks an older program, and is taken in unasked. A view that is
+ * A fresh node that has not asked starts no view, and holds up no other joiner. A view that is
  * made for another reason takes in whoever says HELLO: those who cannot take part find out in step 4.
  */
 #include "cpg/membership/view_core.h"
@@ -92,7 +92,7 @@ void view_admit_left(struct view_core *core, const struct view_event *event)
 		}
 	}
 	core->ask_count = kept;
-	core->admit_late = core->member_speaks = false;
+	core->member_speaks = false;
 }
 
 /* What was asked in a view that is over is asked anew. */
@@ -192,40 +192,19 @@ static void admit_look(struct view_core *core, struct view_ask *ask, struct view
 	effect->u.nodeid = ask->self.nodeid;
 }
 
-/* Looks at those who asked; waits a while for those who did not. */
+/* Looks at those who asked. */
 void view_admit_consider(struct view_core *core, struct view_effects *fx)
 {
-	bool silent = false;
-
 	for (size_t i = 0; core->settled && core->coord == VC_IDLE && view_is_master(core) &&
 			   i < core->node_count;
 	     i++) {
 		struct view_ask *ask =
 			admit_find(core, core->node[i].nodeid, core->node[i].pid);
 
-		if (!admit_is_fresh(core, &core->node[i])) {
-			continue;
-		}
-		if (ask != NULL && ask->state == ASK_NEW) {
+		if (ask != NULL && ask->state == ASK_NEW && admit_is_fresh(core, &core->node[i])) {
 			admit_look(core, ask, fx);
 		}
-		silent = silent || (ask == NULL && !admit_is_stale(core, &core->node[i]));
 	}
-	if (silent && !core->admit_late && !core->admit_timing && !MUTANT(R22_SILENT)) {
-		core->admit_timing = true;
-		view_fx_timer(fx, VT_ADMIT, VX_ADMIT_MS);
-	} else if (!silent && core->admit_timing) {
-		core->admit_timing = false;
-		view_fx_timer_cancel(fx, VT_ADMIT);
-	}
-}
-
-void view_admit_timer(struct view_core *core, struct view_effects *fx)
-{
-	core->admit_timing = false;
-	core->admit_late = true;
-	view_fx_mark(fx, "a joiner did not ask in %d ms: an older program", VX_ADMIT_MS);
-	view_coord_consider(core, fx);
 }
 
 void view_on_admitted(struct view_core *core, const struct view_event *event,
@@ -262,11 +241,10 @@ bool view_admit_any(const struct view_core *core)
 		}
 		ask = admit_find((struct view_core *)(uintptr_t)core, core->node[i].nodeid,
 				 core->node[i].pid);
-		if (ask == NULL ? !core->admit_late && !admit_is_stale(core, &core->node[i])
-				: ask->state == ASK_NEW || ask->state == ASK_LOOKING) {
+		if (ask != NULL && (ask->state == ASK_NEW || ask->state == ASK_LOOKING)) {
 			return MUTANT(R22_LOOK);
 		}
-		any = any || ask == NULL || ask->state == ASK_ADMITTED;
+		any = any || (ask == NULL ? admit_is_stale(core, &core->node[i]) : ask->state == ASK_ADMITTED);
 	}
 	return any;
 }

@@ -111,7 +111,6 @@ struct view_core {
 	/* who wants to join (R22) */
 	struct view_ask ask[VX_NODES_MAX];
 	size_t ask_count;
-	bool admit_timing, admit_late; /* those who did not ask are waited for; not any more */
 	bool member_speaks;	       /* this fresh node leaves it to the members to begin */
 	uint32_t may_pass_ms;	       /* refused, and it may pass in that time: try again */
 
@@ -268,7 +267,6 @@ void view_admit_heard(struct view_core *core, const struct view_packet *packet,
 void view_admit_left(struct view_core *core, const struct view_event *event);
 void view_admit_forget(struct view_core *core);
 void view_admit_consider(struct view_core *core, struct view_effects *fx);
-void view_admit_timer(struct view_core *core, struct view_effects *fx);
 bool view_admit_awaits(const struct view_core *core, uint64_t token);
 /* Is there a fresh node to make a view for? */
 bool view_admit_any(const struct view_core *core);

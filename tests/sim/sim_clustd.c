@@ -277,9 +277,6 @@ static void clustd_effect(struct sim *sim, uint32_t node, struct view_effect *ef
 			check_quiet(sim, node, view_packet_name(effect->u.packet->type));
 		} else if (effect->u.packet->type == VP_RSTART) {
 			check_rstart(sim, node);
-		} else if (effect->u.packet->type == VP_ASK &&
-			   sim->node[node].proto_max == SIM_PROTOCOL_MIN) {
-			return; /* an older program */
 		}
 		sim->node[node].is_shut_out &= effect->u.packet->type != VP_HELLO;
 		msg = sim_alloc(sim, sizeof(*msg));

@@ -93,7 +93,6 @@ START_TEST(slow_look)
 	run(4);
 	ck_assert(view_is_settled(w->node[0].core));
 	ck_assert_uint_eq(w->node[0].views, 1);
-	ck_assert(!w->node[0].timer[VT_ADMIT]); /* it asked: nobody is waited for any more */
 	mute_window(4); /* R9: it leaves it to the members, and has nobody fenced who says nothing */
 	ck_assert_int_eq(w->asked[1] + w->asked[2] + w->asked[3], 0);
 	w->node[0].hold = 0;
@@ -118,17 +117,17 @@ START_TEST(slow_look)
 }
 END_TEST
 
-/* An older program does not ask: it is taken in after a while. */
-START_TEST(who_does_not_ask)
+/* A node that has not asked, because it hangs, suspends no I/O. */
+START_TEST(a_joiner_that_does_not_ask_starts_no_view)
 {
 	three();
 	w->node[3].silent = true;
 	boot(4);
 	run(4);
-	ck_assert_uint_eq(w->node[0].views, 1);
-	fire(1, VT_ADMIT);
+	mute_window(1);
 	run(4);
-	expect_view(1, 4);
+	ck_assert_uint_eq(w->node[0].views, 1);
+	ck_assert(view_is_settled(w->node[0].core));
 	ck_assert_int_eq(w->node[0].looked, 0);
 }
 END_TEST
