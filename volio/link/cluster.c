@@ -309,9 +309,9 @@ void cluster_on_port_event(struct cluster *cluster, const Vx__PortEvent *event)
 
 static void cluster_on_ring_timing(struct cluster *cluster, const Vx__RingTiming *timing)
 {
-	uint32_t stall_ms = timing->stall_ms;
+	uint32_t stall_ms = timing != NULL ? timing->stall_ms : 0;
 
-	cluster->pause_ms = stall_ms - timing->vote_ms;
+	cluster->pause_ms = timing != NULL ? stall_ms - timing->vote_ms : 0;
 	if (stall_ms != cluster->stall_ms) {
 		log_info("vxclustd: Corosync may stall for %u ms", stall_ms);
 		cluster->stall_ms = stall_ms;

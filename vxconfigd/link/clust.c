@@ -175,7 +175,7 @@ static void clust_on_message(void *ctx, const Vx__Ipc *msg)
 	if (view != NULL && view->protocol < VX_PROTOCOL_MIN) { /* R21: a vxclustd of an older release has started this program. */
 		clust_abort(clust, VX_PROTOCOL_TOO_OLD);
 	} else if (msg->body_case == VX__IPC__BODY_REGISTERED) {
-		clust->stall_ms = msg->registered->ring_timing->stall_ms;
+		clust->stall_ms = msg->registered->ring_timing != NULL ? msg->registered->ring_timing->stall_ms : 0;
 		clust->ops->registered(clust->ctx, msg->registered);
 	} else if (msg->body_case == VX__IPC__BODY_RING_TIMING) {
 		clust->stall_ms = msg->ring_timing->stall_ms;
