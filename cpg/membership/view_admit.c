@@ -5,7 +5,7 @@
  *   a fresh node: ASK -> the master of an open view: its vxconfigd looks -> REFUSE
  *                                                    or: a view is begun (R9)
  *
- * A fresh node that has not asked starts no view, and holds up no other joiner. A view that is
+ * The master waits until each fresh node has asked, so that they join together. A view that is
  * made for another reason takes in whoever says HELLO: those who cannot take part find out in step 4.
  */
 #include "cpg/membership/view_core.h"
@@ -241,10 +241,11 @@ bool view_admit_any(const struct view_core *core)
 		}
 		ask = admit_find((struct view_core *)(uintptr_t)core, core->node[i].nodeid,
 				 core->node[i].pid);
-		if (ask != NULL && (ask->state == ASK_NEW || ask->state == ASK_LOOKING)) {
+		if (ask == NULL ? !admit_is_stale(core, &core->node[i])
+				: ask->state == ASK_NEW || ask->state == ASK_LOOKING) {
 			return MUTANT(R22_LOOK);
 		}
-		any = any || (ask == NULL ? admit_is_stale(core, &core->node[i]) : ask->state == ASK_ADMITTED);
+		any = any || ask == NULL || ask->state == ASK_ADMITTED;
 	}
 	return any;
 }
