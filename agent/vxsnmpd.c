@@ -48,9 +48,8 @@ struct subagent {
 
 static volatile sig_atomic_t stop_requested;
 
-static void on_stop_signal(int number)
+static void on_stop_signal(int)
 {
-	(void)number;
 	stop_requested = 1;
 }
 
@@ -270,7 +269,7 @@ static void print_help(void)
 	       AGENTX_DEFAULT_SOCKET, INTERVAL_S, STALE_MARGIN_S);
 }
 
-__attribute__((noreturn)) static void exit_usage(void)
+[[noreturn]] static void exit_usage(void)
 {
 	fputs("Try 'vxsnmpd --help'.\n", stderr);
 	exit(EXIT_USAGE);

@@ -7,7 +7,6 @@
 #ifndef VX_BASE_FACTS_H
 #define VX_BASE_FACTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -11,7 +11,6 @@
 #ifndef VX_BASE_FILE_SUM_H
 #define VX_BASE_FILE_SUM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 
@@ -32,16 +31,17 @@ void file_sum_fill(char *text, size_t length);
 enum file_sum file_sum_check(const char *text, size_t length);
 
 /* Writes FILE_SUM_LINE with the checksum, and then the data. Returns false after an error. */
-bool file_sum_write(FILE *out, const void *data, size_t length);
+[[nodiscard]] bool file_sum_write(FILE *out, const void *data, size_t length);
 /*
  * Reads a file of at most limit bytes, and drops a first line with a checksum. The caller frees
  * *out_text, which ends with a NUL. Returns 0, -VX_E_CORRUPT or -errno. An empty file is valid.
  */
-int file_sum_load(const char *path, size_t limit, char **out_text, size_t *out_length);
+[[nodiscard]] int file_sum_load(const char *path, size_t limit, char **out_text,
+				size_t *out_length);
 
 /* Makes the text of a file that has a value in its first line, and the checksum in its second. */
 void file_sum_format_value(const char *value, char out_text[FILE_SUM_VALUE_FILE_SIZE]);
 /* Reads such a file. Returns FILE_SUM_NONE, FILE_SUM_GOOD, -VX_E_CORRUPT or -errno. */
-int file_sum_load_value(const char *path, char out_value[FILE_SUM_VALUE_SIZE]);
+[[nodiscard]] int file_sum_load_value(const char *path, char out_value[FILE_SUM_VALUE_SIZE]);
 
 #endif

@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <string.h>
 #include <syslog.h>
 #include <unistd.h>
@@ -87,9 +86,8 @@ static void queue_line(int32_t target, struct qb_log_callsite *site, struct time
 	log_queue_add(&queue, line, length);
 }
 
-static void stop_writer(int32_t target)
+static void stop_writer(int32_t)
 {
-	(void)target;
 	if (log_queue_stop(&queue) && file.fd >= 0) {
 		close(file.fd);
 		file.fd = -1;

@@ -11,7 +11,7 @@
  * Returns the target, or -errno. path must live as long as the target. *out_error is 0, or -errno
  * if the file cannot be opened now. A process has one such target.
  */
-int log_file_open(const char *path, int *out_error);
+[[nodiscard]] int log_file_open(const char *path, int *out_error);
 /* Makes the writer open the path again before the next line. Any thread may call this. */
 void log_file_reopen(void);
 

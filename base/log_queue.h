@@ -9,7 +9,6 @@
 
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 #define LOG_QUEUE_BYTES (512 * 1024)
@@ -26,7 +25,7 @@ struct log_queue {
 };
 
 /* Returns 0 or -errno. */
-int log_queue_start(struct log_queue *queue, log_write_fn *write_lines);
+[[nodiscard]] int log_queue_start(struct log_queue *queue, log_write_fn *write_lines);
 /* Never waits, allocates nothing, and keeps errno. */
 void log_queue_add(struct log_queue *queue, const char *line, size_t length);
 /* Waits two seconds at most for the last lines. Returns true if the writer has ended now. */

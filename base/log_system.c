@@ -33,9 +33,8 @@ static void queue_line(int32_t target, struct qb_log_callsite *site, struct time
 	log_queue_add(&queue, line, 1 + strlen(line + 1) + 1);
 }
 
-static void stop_writer(int32_t target)
+static void stop_writer(int32_t)
 {
-	(void)target;
 	(void)log_queue_stop(&queue);
 }
 

@@ -4,6 +4,6 @@
 #define VX_BASE_LOG_SYSTEM_H
 
 /* Replaces libqb's own target for syslog. Returns the new one, or -errno. name must stay. */
-int log_system_open(const char *name);
+[[nodiscard]] int log_system_open(const char *name);
 
 #endif

@@ -6,10 +6,8 @@
 #ifndef VX_BASE_MANAGED_GROUPS_H
 #define VX_BASE_MANAGED_GROUPS_H
 
-#include <stdbool.h>
-
 /* list has a name or an id in each line. An empty one removes the file. Returns 0 or -errno. */
-int managed_groups_save(const char *list);
+[[nodiscard]] int managed_groups_save(const char *list);
 
 /* A file that is missing or damaged lists no group. */
 bool managed_groups_have(const char *name, const char *dgid);

@@ -10,7 +10,7 @@
  * sectors. The number may be hexadecimal (0x10) or have a fraction (1.5g), and + and - join several
  * of them. Returns 0, -VX_E_SYNTAX, or -ERANGE for less than 0 or more than VX_SECTORS_MAX.
  */
-int size_parse(const char *text, uint64_t *out_sectors);
+[[nodiscard]] int size_parse(const char *text, uint64_t *out_sectors);
 
 struct size_text {
 	char text[56];

@@ -3,7 +3,7 @@
 # The tests, the demo and the benchmarks; see tests/README.md.
 
 .PHONY: demo soak fuzz check check-ansible check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control bench-growth bench-nodes \
-	check-portability check-syntax stage lab-ready released unit-programs test-programs tidy-flags
+	check-analyzer check-portability check-syntax stage lab-ready released unit-programs test-programs tidy-flags
 
 ifneq ($(SAN),)
 export LAB_BUILD ?= $(B)
@@ -19,7 +19,7 @@ TOOLS := $(foreach t,$(TOOL_MAIN),$(B)/tests/$(notdir $(t:.c=)))
 build: $(TOOLS) $(B)/tests/round_up.so
 
 $(B)/tests/round_up.so: tests/lab/preload/round_up.c
-	$(call say,CC,$<)mkdir -p $(@D) && $(CC) $(CFLAGS) -shared -fPIC -o $@ $<
+	$(call say,CC,$<)mkdir -p $(@D) && $(CC) $(filter-out -fhardened,$(CFLAGS)) -shared -fPIC -o $@ $<
 
 # A tool links base only, but for the benchmark of the I/O engine.
 define tool
@@ -104,6 +104,11 @@ $(B)/rooms/%.linked: $$(call room_objects,$$*) $(ROOMS:%=$(B)/rooms/%.a) tests/l
 
 check-syntax: $(PB) ## compile the sources of the product without making objects
 	$(Q)$(CC) $(CPPFLAGS) $(CFLAGS) -fsyntax-only $(shell find agent base cpg packaging volio vxconfigd -name '*.c')
+
+# Some findings of the analyzer are false, so this is no part of check. It sees through more calls without the optimizer.
+ANALYZED = $(filter $(shell tests/lint/changed),$(filter-out tests/%,$(filter %.c,$(shell tests/lint/new-c-files))))
+check-analyzer: $(PB) ## run GCC's static analyzer on the changed files of the product that are newer than commit ac31003
+	$(Q)printf '%s\n' $(ANALYZED) | xargs -r -n 1 -P $$(nproc) $(CC) $(CPPFLAGS) $(LANGUAGE) -fanalyzer -Werror -S -o /dev/null
 
 check-lab: build stage ## run the tests that need a cluster; LONG=1 for all of them
 	$(Q)tests/run tests/cluster

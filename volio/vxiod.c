@@ -302,8 +302,9 @@ static int iod_main(struct daemon *daemon, struct conf *conf, const struct optio
 		rc = iod_start(&iod);
 	}
 	if (rc == 0) {
-		loop_signal_add(iod.loop, SIGTERM, iod_on_signal, &iod);
-		loop_signal_add(iod.loop, SIGINT, iod_on_signal, &iod);
+		rc = loop_signal_add(iod.loop, SIGTERM, iod_on_signal, &iod) ?: loop_signal_add(iod.loop, SIGINT, iod_on_signal, &iod);
+	}
+	if (rc == 0) {
 		watchdog.loop = iod.loop;
 		iod_on_watchdog(&watchdog);
 		safety_timer_start(&safety, iod.loop, iod.cluster);

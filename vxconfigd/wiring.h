@@ -9,6 +9,6 @@
  * Fills in the upward calls, and creates the state of each directory. It opens no file or socket,
  * so the unit tests use it too. Returns 0 or -ENOMEM.
  */
-int configd_wire(struct configd *configd);
+[[nodiscard]] int configd_wire(struct configd *configd);
 
 #endif

@@ -182,7 +182,7 @@ static int adm_daemon_stop(const char *name, pid_t pid, uint64_t time_ms)
 			rc = errno == ESRCH ? 0 : -errno;
 		} else if (!adm_wait_exit(pid_fd, start + time_ms * 2 / 3)) {
 			printf("%s (process %d) does not end: killed\n", name, pid);
-			pidfd_kill(pid_fd, SIGKILL);
+			(void)pidfd_kill(pid_fd, SIGKILL);
 			rc = adm_wait_exit(pid_fd, start + time_ms) ? 0 : -ETIMEDOUT;
 		}
 	}

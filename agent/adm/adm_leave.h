@@ -11,7 +11,7 @@
 #include "agent/adm/adm.h"
 
 /* Prints what it waits for. Returns 0, or the exit code if it still waits at end_ms (0: never). */
-int adm_leave_await_permit(const struct adm_options *options, uint64_t end_ms);
+[[nodiscard]] int adm_leave_await_permit(const struct adm_options *options, uint64_t end_ms);
 
 adm_verb_fn adm_maystop;
 

@@ -61,10 +61,8 @@ static int report_instance(const xmlNode *cib, const struct instance *instance, 
 }
 
 /* A start that is under way gets the time to fail with a reason of its own. */
-int adm_reportfailure(const struct adm_options *options, int count, char **word)
+int adm_reportfailure(const struct adm_options *, int, char **word)
 {
-	(void)options;
-	(void)count;
 	for (int polls = 0;; polls++) {
 		xmlDoc *document = report_read_cib();
 
@@ -110,13 +108,11 @@ static struct json_object *report_read_parameters(FILE *in)
 	return parameters;
 }
 
-int adm_reportrunning(const struct adm_options *options, int count, char **word)
+int adm_reportrunning(const struct adm_options *, int, char **word)
 {
 	struct json_object *parameters = report_read_parameters(stdin);
 	const int error = executor_record_reload(word[0], parameters);
 
-	(void)options;
-	(void)count;
 	json_object_put(parameters);
 	return error == 0 ? 0 : adm_error(ADM_REPORT_RUNNING, word[0], strerror(-error));
 }

@@ -268,7 +268,7 @@ static void settings_sbd(struct json_object *facts, unsigned int timeout_ms)
 	free(text);
 }
 
-int adm_settings(const struct adm_options *options, int count, char **word)
+int adm_settings(const struct adm_options *options, int, char **word)
 {
 	static const struct {
 		const char *name;
@@ -280,7 +280,6 @@ int adm_settings(const struct adm_options *options, int count, char **word)
 		{ "sbd", settings_sbd },
 	};
 
-	(void)count;
 	for (size_t i = 0; i < VX_COUNT_OF(table); i++) {
 		if (strcmp(word[0], table[i].name) == 0) {
 			struct json_object *facts = facts_new();

@@ -3,7 +3,6 @@
 #include "agent/adm/group_verdict.h"
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -4,7 +4,6 @@
 #ifndef VX_AGENT_ADM_PARAMETERS_H
 #define VX_AGENT_ADM_PARAMETERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum parameter_type {

@@ -6,8 +6,6 @@
 #ifndef VX_AGENT_SETTINGS_H
 #define VX_AGENT_SETTINGS_H
 
-#include <stdbool.h>
-
 #include <libxml/tree.h>
 
 struct json_object;

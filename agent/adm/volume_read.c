@@ -19,7 +19,7 @@
 /* The raw files allow a probe of an exclusive volume. */
 static int device_read(const char *group, const char *volume)
 {
-	_Alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
+	alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
 	char path[PATH_MAX];
 	struct stat status;
 

@@ -7,6 +7,6 @@
  * Reads the first 4 KiB through a probe open (V46), past the page cache. Returns 0 or -errno, and
  * -ETIMEDOUT if the read has not ended in time.
  */
-int volume_read(const char *group, const char *volume, unsigned int timeout_ms);
+[[nodiscard]] int volume_read(const char *group, const char *volume, unsigned int timeout_ms);
 
 #endif

@@ -3,7 +3,6 @@
 #ifndef VX_AGENT_ADM_VOTES_H
 #define VX_AGENT_ADM_VOTES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

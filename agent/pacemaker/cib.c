@@ -6,7 +6,6 @@
 #include "agent/pacemaker/cib.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>

@@ -6,7 +6,6 @@
 #ifndef VX_AGENT_CIB_H
 #define VX_AGENT_CIB_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

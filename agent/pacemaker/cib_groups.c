@@ -57,7 +57,7 @@ char *cib_groups_list(const char *xml, size_t length)
 	return list;
 }
 
-static int groups_query_and_save(void)
+[[nodiscard]] static int groups_query_and_save(void)
 {
 	char *xml = NULL;
 	size_t length = 0;

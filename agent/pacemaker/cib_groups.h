@@ -15,6 +15,6 @@ char *cib_groups_list(const char *xml, size_t length);
  * Asks Pacemaker, and saves the list for vxconfigd. The list is empty if Pacemaker does not run.
  * Blocks. Returns 0 or -errno.
  */
-int cib_groups_refresh(void);
+[[nodiscard]] int cib_groups_refresh(void);
 
 #endif

@@ -10,13 +10,13 @@
  * Asks Pacemaker, and takes the copy that it saved on this node if it does not answer. The caller
  * frees *out_xml. Returns 0 or -errno; -ENOENT means that the node has no CIB.
  */
-int cib_load(char **out_xml, size_t *out_length);
+[[nodiscard]] int cib_load(char **out_xml, size_t *out_length);
 /* The same, but the saved copy counts only if Pacemaker is slow. -ENOTCONN: it does not run. */
-int cib_load_live(char **out_xml, size_t *out_length);
+[[nodiscard]] int cib_load_live(char **out_xml, size_t *out_length);
 
 /* Returns a number that changes when Pacemaker saves its configuration. */
 uint64_t cib_saved_stamp(void);
 /* Returns an inotify descriptor that is readable when that number may have changed, or -1. */
-int cib_saved_watch(void);
+[[nodiscard]] int cib_saved_watch(void);
 
 #endif

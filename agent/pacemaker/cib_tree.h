@@ -3,7 +3,6 @@
 #ifndef VX_AGENT_CIB_TREE_H
 #define VX_AGENT_CIB_TREE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include <libxml/tree.h>

@@ -6,8 +6,6 @@
 #ifndef VX_AGENT_PACEMAKER_CONSTRAINTS_H
 #define VX_AGENT_PACEMAKER_CONSTRAINTS_H
 
-#include <stdbool.h>
-
 #include <libxml/tree.h>
 
 /* Of a dependent resource to a provider. Only mandatory constraints count. */

@@ -3,8 +3,6 @@
 #ifndef VX_AGENT_COVERAGE_H
 #define VX_AGENT_COVERAGE_H
 
-#include <stdbool.h>
-
 #include "agent/pacemaker/fence_methods.h"
 #include "vxha.pb-c.h"
 

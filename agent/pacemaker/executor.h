@@ -11,12 +11,12 @@ struct json_object;
  * agent's exit reason. Returns 0 if the executor has taken the request, and otherwise -ENOTCONN or
  * -ENOMEM.
  */
-int executor_monitor(const char *resource, struct json_object *parameters);
+[[nodiscard]] int executor_monitor(const char *resource, struct json_object *parameters);
 
 /*
  * Queues a reload-agent that changes nothing, and which the controller records as a start. It does
  * not wait, because the caller is an action of the same resource. The results are the same.
  */
-int executor_record_reload(const char *resource, struct json_object *parameters);
+[[nodiscard]] int executor_record_reload(const char *resource, struct json_object *parameters);
 
 #endif

@@ -3,7 +3,6 @@
 #ifndef VX_AGENT_FENCE_KEYS_H
 #define VX_AGENT_FENCE_KEYS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

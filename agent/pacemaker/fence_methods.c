@@ -3,7 +3,6 @@
 #include "agent/pacemaker/fence_methods.h"
 
 #include <regex.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>

@@ -9,7 +9,6 @@
 #ifndef VX_AGENT_FENCE_METHODS_H
 #define VX_AGENT_FENCE_METHODS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "agent/pacemaker/fence_keys.h"
@@ -41,13 +40,14 @@ struct fence_methods {
 bool fence_methods_reserve(const struct fence_methods *methods);
 
 /* Parses a CIB or its configuration section. Returns 0, or -VX_E_SYNTAX and no methods. */
-int fence_methods_parse(const char *xml, size_t length, struct fence_methods *out_methods);
+[[nodiscard]] int fence_methods_parse(const char *xml, size_t length,
+				      struct fence_methods *out_methods);
 
 /*
  * Parses the CIB that Pacemaker runs, or its saved copy if Pacemaker does not answer. Blocks.
  * Returns 0, or an error and no methods; -ENOENT means that the node has no CIB.
  */
-int fence_methods_load(struct fence_methods *out_methods);
+[[nodiscard]] int fence_methods_load(struct fence_methods *out_methods);
 
 void fence_methods_free(struct fence_methods *methods);
 

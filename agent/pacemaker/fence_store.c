@@ -35,7 +35,7 @@ uint64_t fence_store_get(const char *node)
 	return strtoull(value, NULL, 10);
 }
 
-static int store_write(const char *node, uint64_t when_s)
+[[nodiscard]] static int store_write(const char *node, uint64_t when_s)
 {
 	char path[PATH_MAX];
 	char value[FILE_SUM_VALUE_SIZE];

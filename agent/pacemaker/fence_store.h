@@ -12,6 +12,6 @@
 uint64_t fence_store_get(const char *node);
 
 /* Stores the time unless a later one is stored. Returns 0 or -errno. */
-int fence_store_add(const char *node, uint64_t when_s);
+[[nodiscard]] int fence_store_add(const char *node, uint64_t when_s);
 
 #endif

@@ -3,8 +3,6 @@
 #ifndef VX_AGENT_PACEMAKER_TRANSITION_H
 #define VX_AGENT_PACEMAKER_TRANSITION_H
 
-#include <stdbool.h>
-
 #include "base/limits.h"
 
 #define TRANSITION_NODES_SIZE (VX_NODES_MAX * (VX_NODENAME_MAX + 1) + 1)

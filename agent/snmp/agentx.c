@@ -97,13 +97,11 @@ static int agentx_get_next(const struct mib *mib, netsnmp_variable_list *variabl
 	return SNMP_ERR_NOERROR;
 }
 
-static int agentx_on_request(netsnmp_mib_handler *handler,
-			     netsnmp_handler_registration *registration,
+static int agentx_on_request(netsnmp_mib_handler *handler, netsnmp_handler_registration *,
 			     netsnmp_agent_request_info *info, netsnmp_request_info *requests)
 {
 	const struct agentx *agentx = handler->myvoid;
 
-	(void)registration;
 	for (netsnmp_request_info *request = requests; request != NULL; request = request->next) {
 		int error = SNMP_ERR_NOTWRITABLE;
 
@@ -124,13 +122,11 @@ static int agentx_on_request(netsnmp_mib_handler *handler,
 }
 
 /* The library announces the begin and the end of a session by its callbacks for indexes. */
-static int agentx_on_session(int major, int minor, void *session, void *ctx)
+static int agentx_on_session(int, int minor, void *, void *ctx)
 {
 	struct agentx *agentx = ctx;
 	bool connected = minor == SNMPD_CALLBACK_INDEX_START;
 
-	(void)major;
-	(void)session;
 	if (connected != agentx->connected) {
 		fprintf(stderr, "vxsnmpd: %s snmpd at %s\n",
 			connected ? "connected to" : "disconnected from", agentx->socket);

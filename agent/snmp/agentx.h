@@ -6,7 +6,6 @@
 #ifndef VX_AGENT_SNMP_AGENTX_H
 #define VX_AGENT_SNMP_AGENTX_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "agent/snmp/mib.h"
@@ -21,7 +20,7 @@ struct agentx {
 };
 
 /* 0 or -EIO. snmpd need not run: agentx_wait() connects whenever the session is down. */
-int agentx_start(struct agentx *agentx);
+[[nodiscard]] int agentx_start(struct agentx *agentx);
 void agentx_stop(struct agentx *agentx);
 
 /*
@@ -31,6 +30,6 @@ void agentx_stop(struct agentx *agentx);
 void agentx_wait(const int *fds, size_t count, unsigned int timeout_ms, bool *out_readable);
 
 /* Returns false without memory. The session must be connected. */
-bool agentx_send(const struct trap *trap);
+[[nodiscard]] bool agentx_send(const struct trap *trap);
 
 #endif

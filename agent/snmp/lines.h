@@ -6,7 +6,6 @@
 #ifndef VX_AGENT_SNMP_LINES_H
 #define VX_AGENT_SNMP_LINES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define LINES_LENGTH_MAX ((size_t)64 << 20)
@@ -24,8 +23,8 @@ struct lines {
 };
 
 /* 0 or -ENOMEM. */
-int lines_init(struct lines *lines, void (*deliver)(void *ctx, struct json_object *object),
-	       void *ctx);
+[[nodiscard]] int lines_init(struct lines *lines,
+			     void (*deliver)(void *ctx, struct json_object *object), void *ctx);
 void lines_release(struct lines *lines);
 void lines_feed(struct lines *lines, const char *data, size_t length);
 /* Forgets a line that has begun. */

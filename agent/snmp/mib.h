@@ -6,7 +6,6 @@
 #ifndef VX_AGENT_SNMP_MIB_H
 #define VX_AGENT_SNMP_MIB_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -43,7 +42,7 @@ void mib_destroy(struct mib *mib);
  * Replaces the data, and keeps a reference to status. After -EPROTO (no status of schema 1) and
  * -ENOMEM the old data stays.
  */
-int mib_load(struct mib *mib, struct json_object *status);
+[[nodiscard]] int mib_load(struct mib *mib, struct json_object *status);
 
 enum mib_result mib_get(const struct mib *mib, const struct mib_oid *name, struct mib_value *out);
 /* Finds the first instance after `name`. Returns false if there is none. */

@@ -21,8 +21,8 @@ struct source {
 };
 
 /* 0 or -ENOMEM. The first source_tick() starts the child. */
-int source_init(struct source *source, const char *const *argv,
-		void (*deliver)(void *ctx, struct json_object *object), void *ctx);
+[[nodiscard]] int source_init(struct source *source, const char *const *argv,
+			      void (*deliver)(void *ctx, struct json_object *object), void *ctx);
 void source_release(struct source *source);
 
 /* Reaps a child that has ended, and starts the next when that is due. */

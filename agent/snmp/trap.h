@@ -3,7 +3,6 @@
 #ifndef VX_AGENT_SNMP_TRAP_H
 #define VX_AGENT_SNMP_TRAP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

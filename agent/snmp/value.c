@@ -3,7 +3,6 @@
 #include "agent/snmp/value.h"
 
 #include <json-c/json.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/text.h"

@@ -8,7 +8,6 @@
 #include "base/conf/conf_patterns.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -21,6 +21,7 @@ struct conf_setting {
  * Returns 1 and the next setting, 0 at the end of the text, or -VX_E_SYNTAX with the line in
  * out_setting and the cause in out_cause (VX_REASON_MAX).
  */
-int conf_syntax_next(struct conf_syntax *syntax, struct conf_setting *out_setting, char *out_cause);
+[[nodiscard]] int conf_syntax_next(struct conf_syntax *syntax, struct conf_setting *out_setting,
+				   char *out_cause);
 
 #endif

@@ -3,7 +3,6 @@
 #include "base/conf/conf_text.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>

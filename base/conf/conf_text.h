@@ -17,7 +17,7 @@
  * Returns 0 and a string to free(), -EFBIG above CONF_TEXT_MAX, -EILSEQ for UTF-16 or
  * UTF-32, or another -errno.
  */
-int conf_text_read(FILE *file, char **out_text);
+[[nodiscard]] int conf_text_read(FILE *file, char **out_text);
 
 #define CONF_TEXT_NUL '\x1a'
 

@@ -4,7 +4,7 @@
 
 #include <ctype.h>
 #include <inttypes.h>
-#include <stdbool.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -123,7 +123,7 @@ static const char *parse_number(const char *key, const char *form, const char *t
 			       ? "; write MiB, GiB or TiB, since this unit could count in thousands"
 			       : "";
 	}
-	if (__builtin_mul_overflow(number, unit->factor, &number)) {
+	if (ckd_mul(&number, number, unit->factor)) {
 		return "";
 	}
 	if (number % (scale * unit->per) != 0) {

@@ -6,8 +6,6 @@
 #ifndef VX_BASE_DEVICE_DISK_PATHS_H
 #define VX_BASE_DEVICE_DISK_PATHS_H
 
-#include <stdbool.h>
-
 /*
  * Calls visit() with the sysfs directory of each path of the disk whose directory, or whose
  * partition's directory, is dir. A disk without multipath is its own only path. Returns true for a

@@ -3,8 +3,6 @@
 #ifndef VX_BASE_DEVICE_FILE_SYSTEMS_H
 #define VX_BASE_DEVICE_FILE_SYSTEMS_H
 
-#include <stdbool.h>
-
 #include "base/text.h"
 
 /* Returns true if several nodes may mount a file system of that type at once. */

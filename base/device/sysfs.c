@@ -151,11 +151,10 @@ static bool limit_is_zero(const char *dir, const char *name)
 }
 
 /* In these modes a SCSI disk gets WRITE SAME without the UNMAP bit, or plain writes. */
-static bool scsi_zeroing_allocates(void *ctx, const char *dir)
+static bool scsi_zeroing_allocates(void *, const char *dir)
 {
 	char mode[32];
 
-	(void)ctx;
 	return sysfs_read(dir, "zeroing_mode", mode, sizeof(mode)) && strstr(mode, "unmap") == NULL;
 }
 

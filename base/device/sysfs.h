@@ -6,12 +6,11 @@
 #ifndef VX_BASE_DEVICE_SYSFS_H
 #define VX_BASE_DEVICE_SYSFS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 
 /* Fills out_dir (PATH_MAX) with the directory of a block device. Returns 0 or -errno. */
-int sysfs_block_dir(dev_t device, char *out_dir);
+[[nodiscard]] int sysfs_block_dir(dev_t device, char *out_dir);
 
 /* Returns 0 unless the text is MAJOR:MINOR. */
 dev_t sysfs_parse_device(const char *text);
@@ -46,6 +45,6 @@ bool sysfs_is_multipath(const char *dir);
  * partition of that map, and fills out_node (PATH_MAX) with its device node. Returns 0; -ENOENT if
  * no map has the device; -ENXIO for a partition that the map lacks.
  */
-int sysfs_multipath_node(const char *dir, char *out_node);
+[[nodiscard]] int sysfs_multipath_node(const char *dir, char *out_node);
 
 #endif

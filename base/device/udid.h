@@ -19,13 +19,11 @@
 #ifndef VX_BASE_DEVICE_UDID_H
 #define VX_BASE_DEVICE_UDID_H
 
-#include <stdbool.h>
-
 #define UDID_XATTR "user.vxha.wwid"
 #define UDID_SIZE 128 /* with the NUL; a longer value is cut and ends in its checksum */
 
 /* Fills out_udid (UDID_SIZE) for an open block device or regular file. Returns 0 or -errno. */
-int udid_of_fd(int fd, char *out_udid);
+[[nodiscard]] int udid_of_fd(int fd, char *out_udid);
 
 /* Does the same for the device with this sysfs directory, but ignores a loop reference. */
 void udid_of_sysfs(const char *dir, char *out_udid);

@@ -9,7 +9,6 @@
 #ifndef VX_BASE_DEVICE_VOLUME_FACTS_H
 #define VX_BASE_DEVICE_VOLUME_FACTS_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "base/limits.h"
@@ -17,7 +16,7 @@
 #define VOLUME_FACTS_NAME_SIZE ((2 * VX_NAME_MAX) + 2)
 
 /* Returns 0 or -errno. */
-int volume_facts_set_snapshot(const char *name, bool is_snapshot);
+[[nodiscard]] int volume_facts_set_snapshot(const char *name, bool is_snapshot);
 bool volume_facts_is_snapshot(const char *name);
 /* out_name (VOLUME_FACTS_NAME_SIZE) gets the volume that has the block device, or "". */
 void volume_facts_find_device(dev_t device, char *out_name);

@@ -10,7 +10,6 @@
 #ifndef VX_BASE_FORMAT_COW_SIZE_H
 #define VX_BASE_FORMAT_COW_SIZE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/limits.h"

@@ -14,7 +14,7 @@
 #define LEASE_AT_CRC 16
 #define LEASE_HOST_SIZE 256
 
-_Static_assert(VX_NODENAME_MAX < LEASE_HOST_SIZE, "a host name fits its field");
+static_assert(VX_NODENAME_MAX < LEASE_HOST_SIZE, "a host name fits its field");
 
 void lease_encode(const struct lease_record *record, const char *diskid, const char *dgid,
 		  uint8_t *out_block)

@@ -3,7 +3,6 @@
 #ifndef VX_BASE_FORMAT_DISK_LEASE_H
 #define VX_BASE_FORMAT_DISK_LEASE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/limits.h"
@@ -11,7 +10,7 @@
 #define LEASE_BLOCKS 2
 #define LEASE_ID_SIZE 64
 
-enum lease_phase { LEASE_BID = 1, LEASE_KEPT, LEASE_RELEASED };
+enum lease_phase : uint32_t { LEASE_BID = 1, LEASE_KEPT, LEASE_RELEASED };
 
 /* Identifies the host that holds the leases of a disk group, or bids for them. */
 struct lease_claim {

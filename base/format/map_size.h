@@ -14,7 +14,6 @@
 #ifndef VX_BASE_FORMAT_MAP_SIZE_H
 #define VX_BASE_FORMAT_MAP_SIZE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/limits.h"

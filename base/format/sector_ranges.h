@@ -3,7 +3,6 @@
 #ifndef VX_BASE_FORMAT_SECTOR_RANGES_H
 #define VX_BASE_FORMAT_SECTOR_RANGES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

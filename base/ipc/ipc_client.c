@@ -189,7 +189,10 @@ static void ipc_client_on_fd(void *ctx, int revents)
 		if (fd != client->fd) {
 			loop_fd_del(client->loop, client->fd);
 			client->fd = fd;
-			loop_fd_add(client->loop, fd, POLLIN, ipc_client_on_fd, client);
+			if (loop_fd_add(client->loop, fd, POLLIN, ipc_client_on_fd, client) != 0) {
+				ipc_client_lose(client); /* It would never hear the server, so it connects again. */
+				return;
+			}
 		}
 		client->ready = true;
 		client->refused = 0;

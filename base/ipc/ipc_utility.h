@@ -10,13 +10,13 @@
 #include "base/loop.h"
 
 /* A callback for ipc_call_open_look(). deadline_ms points to a uint64_t of clock_ms(). */
-static inline int ipc_check_deadline(void *deadline_ms)
+[[nodiscard]] static inline int ipc_check_deadline(void *deadline_ms)
 {
 	return clock_ms() >= *(const uint64_t *)deadline_ms ? -VX_E_TIMEOUT : 0;
 }
 
 /* Tells vxclustd that the caller is a utility. */
-static inline int ipc_register_utility(struct ipc_call *call)
+[[nodiscard]] static inline int ipc_register_utility(struct ipc_call *call)
 {
 	Vx__Register hello = VX__REGISTER__INIT;
 	Vx__Ipc message = VX__IPC__INIT;

@@ -8,36 +8,35 @@
 #ifndef VX_BASE_IPC_SOCKETS_H
 #define VX_BASE_IPC_SOCKETS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>
 
 #define SOCKET_ADDRESS_SIZE 64 /* of a numeric IPv4 or IPv6 address, with its NUL */
 
-int socket_listen_tcp(const char *address, uint16_t port);
+[[nodiscard]] int socket_listen_tcp(const char *address, uint16_t port);
 /* Only the owner of the process can connect. An old file at the path is replaced. */
-int socket_listen_local(const char *path);
+[[nodiscard]] int socket_listen_local(const char *path);
 /* Returns -EAGAIN if no connection waits. */
-int socket_accept(int listener);
+[[nodiscard]] int socket_accept(int listener);
 
 /*
  * Does not wait: a failure shows at the first receive. The connection ends with -ETIMEDOUT when the
  * other host has not answered for VX_PATH_SILENT_MS. own_address may be "".
  */
-int socket_connect_tcp(const char *own_address, const char *address, uint16_t port);
-int socket_connect_local(const char *path);
+[[nodiscard]] int socket_connect_tcp(const char *own_address, const char *address, uint16_t port);
+[[nodiscard]] int socket_connect_local(const char *path);
 /* Gives the numeric address of the other end, or "" if the connection has ended. */
 void socket_peer_address(int fd, char out_address[SOCKET_ADDRESS_SIZE]);
 /* Limits the send buffer, and with it the bytes that the connection has in the network. */
 void socket_limit(int fd, uint32_t bytes);
 
 /* Returns the bytes that have arrived, -EAGAIN if there are none, and -ECONNRESET at the end. */
-ssize_t socket_receive(int fd, void *data, size_t length);
+[[nodiscard]] ssize_t socket_receive(int fd, void *data, size_t length);
 /* Waits until it has all the bytes. */
-int socket_receive_all(int fd, void *data, size_t length);
+[[nodiscard]] int socket_receive_all(int fd, void *data, size_t length);
 /* Sends a short message on a connection that has nothing else to send. It does not wait. */
-int socket_send(int fd, const void *data, size_t length);
+[[nodiscard]] int socket_send(int fd, const void *data, size_t length);
 
 /* Returns true if the other end has closed the connection, even if data is still to be read. */
 bool socket_has_hung_up(int fd);

@@ -3,7 +3,6 @@
 #ifndef VX_BASE_MODEL_AVAILABILITY_H
 #define VX_BASE_MODEL_AVAILABILITY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

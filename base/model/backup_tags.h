@@ -4,8 +4,6 @@
 #ifndef VX_BASE_MODEL_BACKUP_TAGS_H
 #define VX_BASE_MODEL_BACKUP_TAGS_H
 
-#include <stdbool.h>
-
 #include "base/limits.h"
 #include "vxha.pb-c.h"
 

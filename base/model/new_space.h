@@ -3,8 +3,6 @@
 #ifndef VX_BASE_MODEL_NEW_SPACE_H
 #define VX_BASE_MODEL_NEW_SPACE_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 /* Returns NULL if the volume has none, or if that counts no more (V244). */

@@ -3,8 +3,6 @@
 #ifndef VX_BASE_MODEL_OWN_NAME_H
 #define VX_BASE_MODEL_OWN_NAME_H
 
-#include <stdbool.h>
-
 #include "base/proto.h"
 #include "vxha.pb-c.h"
 

@@ -3,8 +3,6 @@
 #ifndef VX_BASE_MODEL_PEERS_H
 #define VX_BASE_MODEL_PEERS_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 /* Returns NULL if there is none. exports may be NULL. */

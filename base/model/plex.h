@@ -9,8 +9,6 @@
 #ifndef VX_BASE_MODEL_PLEX_H
 #define VX_BASE_MODEL_PLEX_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 enum plex_role {

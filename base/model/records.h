@@ -12,8 +12,6 @@
 #ifndef VX_BASE_MODEL_RECORDS_H
 #define VX_BASE_MODEL_RECORDS_H
 
-#include <stdbool.h>
-
 #include "base/model/record_list.h"
 #include "vxha.pb-c.h"
 
@@ -59,9 +57,9 @@ bool plex_uses_disk(const Vx__Config *config, const Vx__Plex *plex, const Vx__Dm
 /* NOLINTBEGIN(bugprone-macro-parentheses): type and name are declared, and list is a member. */
 #define FOR_EACH_RECORD(type, name, config, list, is_wanted) \
 	for (size_t name##_next = 0, name##_once = 1; name##_once; name##_once = 0) \
-		for (__typeof__(_Generic((config), \
-					const Vx__Config *: (const type *)0, \
-					default: (type *)0)) name; \
+		for (typeof(_Generic((config), \
+				    const Vx__Config *: (const type *)0, \
+				    default: (type *)0)) name; \
 		     __extension__({ \
 			     bool name##_found = false; \
 			     while (!name##_found && name##_next < (config)->n_##list) { \

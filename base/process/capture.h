@@ -6,7 +6,6 @@
 #ifndef VX_BASE_PROCESS_CAPTURE_H
 #define VX_BASE_PROCESS_CAPTURE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/process/spawn.h"

@@ -102,7 +102,7 @@ static void child_on_end(void *ctx, int revents)
 
 void child_kill(struct child *child)
 {
-	pidfd_kill(child->pid_fd, SIGKILL);
+	(void)pidfd_kill(child->pid_fd, SIGKILL); /* It fails if the child has ended. */
 }
 
 void child_forget(struct child *child)

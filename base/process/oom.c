@@ -4,14 +4,13 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
 #define OWN_SCORE "/proc/self/oom_score_adj"
 
-static int write_score(const char *path, const char *score)
+[[nodiscard]] static int write_score(const char *path, const char *score)
 {
 	int fd = open(path, O_WRONLY | O_CLOEXEC), rc;
 

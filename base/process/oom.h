@@ -9,8 +9,8 @@
  * Exempts this process from the OOM killer; its children inherit that. Returns 0 or -errno. Without
  * CAP_SYS_RESOURCE the result is -EACCES, and the process only resets a raised score to 0.
  */
-int oom_protect(void);
+[[nodiscard]] int oom_protect(void);
 /* Ends the exemption for a child whose death does no harm. Returns 0 or -errno. */
-int oom_unprotect(pid_t child);
+[[nodiscard]] int oom_unprotect(pid_t child);
 
 #endif

@@ -9,13 +9,13 @@
 #include <unistd.h>
 
 /* Returns a descriptor, or -1 and errno. */
-static inline int pidfd_of(pid_t pid)
+[[nodiscard]] static inline int pidfd_of(pid_t pid)
 {
 	return (int)syscall(SYS_pidfd_open, pid, 0);
 }
 
 /* Returns 0, or -1 and errno. */
-static inline int pidfd_kill(int pid_fd, int signal)
+[[nodiscard]] static inline int pidfd_kill(int pid_fd, int signal)
 {
 	return (int)syscall(SYS_pidfd_send_signal, pid_fd, signal, NULL, 0);
 }

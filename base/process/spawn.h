@@ -7,7 +7,6 @@
 #define VX_BASE_PROCESS_SPAWN_H
 
 #include <signal.h>
-#include <stdbool.h>
 #include <sys/types.h>
 
 #define SPAWN_KEEP (-1)	  /* The child shares this descriptor with the caller. */
@@ -32,7 +31,7 @@ struct spawn {
 };
 
 /* Returns 0 or -errno. */
-int spawn_start(const struct spawn *spawn, pid_t *out_pid);
+[[nodiscard]] int spawn_start(const struct spawn *spawn, pid_t *out_pid);
 
 /*
  * Returns false if the child still runs after timeout_ms; -1 is no limit. Otherwise it reaps the

@@ -22,9 +22,8 @@ struct corosync_cfg {
 /* The library's callback has no context. This is set only while the library dispatches. */
 static struct corosync_cfg *cfg_dispatching;
 
-static void cfg_on_shutdown(corosync_cfg_handle_t handle, corosync_cfg_shutdown_flags_t flags)
+static void cfg_on_shutdown(corosync_cfg_handle_t, corosync_cfg_shutdown_flags_t flags)
 {
-	(void)handle;
 	cfg_dispatching->requested = true;
 	cfg_dispatching->forced = flags != COROSYNC_CFG_SHUTDOWN_FLAG_REQUEST;
 }

@@ -3,8 +3,6 @@
 #ifndef VX_CPG_COROSYNC_CFG_H
 #define VX_CPG_COROSYNC_CFG_H
 
-#include <stdbool.h>
-
 #include "base/loop.h"
 
 struct corosync_cfg;
@@ -15,8 +13,8 @@ struct corosync_cfg;
  * destroyed, but no longer than its cfg.shutdown_timeout, 5 s by default.
  * Returns 0, -VX_E_AGAIN, -VX_E_NODAEMON or -errno.
  */
-int corosync_cfg_create(struct loop *loop, void (*shutdown)(void *ctx, bool forced), void *ctx,
-			struct corosync_cfg **out_cfg);
+[[nodiscard]] int corosync_cfg_create(struct loop *loop, void (*shutdown)(void *ctx, bool forced),
+				      void *ctx, struct corosync_cfg **out_cfg);
 void corosync_cfg_destroy(struct corosync_cfg *cfg);
 
 #endif

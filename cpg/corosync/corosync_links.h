@@ -31,11 +31,12 @@ struct corosync_links {
 struct corosync_reader;
 
 /* Returns 0, -ENOMEM, -VX_E_AGAIN or -VX_E_NODAEMON. */
-int corosync_reader_create(struct corosync_reader **out_reader);
+[[nodiscard]] int corosync_reader_create(struct corosync_reader **out_reader);
 void corosync_reader_destroy(struct corosync_reader *reader);
 /* Reads the links of the listed nodes. Returns 0, or -VX_E_AGAIN if Corosync has not answered. */
-int corosync_links_read(struct corosync_reader *reader, const struct cluster_info *info,
-			struct corosync_links *out_links);
+[[nodiscard]] int corosync_links_read(struct corosync_reader *reader,
+				      const struct cluster_info *info,
+				      struct corosync_links *out_links);
 /* Does what corosync_cmap_key() does, without a new connection, which only one thread may open. */
 size_t corosync_reader_key(struct corosync_reader *reader, uint8_t out_key[COROSYNC_KEY_MAX]);
 

@@ -6,7 +6,6 @@
 #ifndef VX_CPG_MEMBERSHIP_MEMBER_LEASE_H
 #define VX_CPG_MEMBERSHIP_MEMBER_LEASE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* With all zeroes the node has no lease. */

@@ -41,6 +41,6 @@ size_t data_keys_list(const struct data_keys *keys, uint64_t *out_id);
  */
 bool data_keys_choose(struct data_keys *keys, const struct key_holder *holder, size_t count);
 /* Returns Peer.key_error for the node that has announced these exports, which may be NULL. */
-int data_keys_judge(const struct data_keys *keys, const Vx__Exports *exports);
+[[nodiscard]] int data_keys_judge(const struct data_keys *keys, const Vx__Exports *exports);
 
 #endif

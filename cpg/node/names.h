@@ -6,7 +6,6 @@
 #ifndef VX_CPG_NAMES_H
 #define VX_CPG_NAMES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

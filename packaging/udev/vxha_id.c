@@ -15,7 +15,6 @@
  */
 #include <ctype.h>
 #include <errno.h>
-#include <stdalign.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -77,7 +76,7 @@ static void probe_read(const char *path, struct probe *probe)
 	disk_io_close(io);
 }
 
-static int probe_write(const void *path)
+[[nodiscard]] static int probe_write(const void *path)
 {
 	struct probe probe = { 0 };
 

@@ -34,9 +34,8 @@ static uint64_t changes;
 uint64_t __wrap_map_grain_len(uint64_t volume_sectors);
 
 /* A grain of two blocks can be written or discarded in part. */
-uint64_t __wrap_map_grain_len(uint64_t volume_sectors)
+uint64_t __wrap_map_grain_len(uint64_t)
 {
-	(void)volume_sectors;
 	return MAP_GRAIN_SECTORS << (dsim.options.seed % 3 == 0);
 }
 

@@ -108,15 +108,13 @@ static struct iovec *registration_at(const void *memory)
 	return NULL;
 }
 
-void ring_register(struct ring *ring, void *memory, size_t length)
+void ring_register(struct ring *, void *memory, size_t length)
 {
-	(void)ring;
 	*registration_at(NULL) = (struct iovec){ memory, length };
 }
 
-void ring_unregister(struct ring *ring, const void *memory)
+void ring_unregister(struct ring *, const void *memory)
 {
-	(void)ring;
 	*registration_at(memory) = (struct iovec){ 0 };
 }
 

@@ -103,15 +103,13 @@ void ring_send(struct ring *ring, struct ring_op *op, int fd, const struct msghd
 	complete(op, (int)msg->msg_iov[0].iov_len);
 }
 
-void socket_shutdown(int fd)
+void socket_shutdown(int)
 {
-	(void)fd;
 	run.left = 0;
 }
 
-void lane_at_end(struct lane *lane, struct lane_end *end)
+void lane_at_end(struct lane *, struct lane_end *end)
 {
-	(void)lane;
 	run.end = end;
 }
 
@@ -126,15 +124,13 @@ void lane_call_send(struct lane_call *call)
 	call->run(call);
 }
 
-void lane_call_end(struct lane_call *call, int result)
+void lane_call_end(struct lane_call *call, int)
 {
-	(void)result;
 	call->done(call);
 }
 
-static void on_ended(void *ctx)
+static void on_ended(void *)
 {
-	(void)ctx;
 	run.has_ended = true;
 }
 

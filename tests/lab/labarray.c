@@ -28,7 +28,6 @@
 #include <fuse3/fuse.h>
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -245,11 +244,10 @@ static int handle_find(const char *path)
 	return strcmp(path, "/control") == 0 ? CONTROL : node_find(array_get(), path + 1);
 }
 
-static int array_getattr(const char *path, struct stat *status, struct fuse_file_info *file)
+static int array_getattr(const char *path, struct stat *status, struct fuse_file_info *)
 {
 	int handle = handle_find(path);
 
-	(void)file;
 	if (strcmp(path, "/") == 0) {
 		*status = (struct stat){ .st_mode = S_IFDIR | 0700, .st_nlink = 2 };
 	} else if (handle == CONTROL) {
@@ -263,9 +261,8 @@ static int array_getattr(const char *path, struct stat *status, struct fuse_file
 }
 
 /* The loop driver takes its discard granularity from here. */
-static int array_statfs(const char *path, struct statvfs *status)
+static int array_statfs(const char *, struct statvfs *status)
 {
-	(void)path;
 	return fstatvfs(array_get()->image_fd, status) == 0 ? 0 : -errno;
 }
 
@@ -280,12 +277,11 @@ static int array_open(const char *path, struct fuse_file_info *file)
 	return 0;
 }
 
-static int array_read(const char *path, char *data, size_t size, off_t offset,
+static int array_read(const char *, char *data, size_t size, off_t offset,
 		      struct fuse_file_info *file)
 {
 	struct array *array = array_get();
 
-	(void)path;
 	if (file->fh == CONTROL) {
 		return control_read(array, data, size, (size_t)offset);
 	}
@@ -299,12 +295,11 @@ static int array_read(const char *path, char *data, size_t size, off_t offset,
 	return count >= 0 ? (int)count : -errno;
 }
 
-static int array_write(const char *path, const char *data, size_t size, off_t offset,
+static int array_write(const char *, const char *data, size_t size, off_t offset,
 		       struct fuse_file_info *file)
 {
 	struct array *array = array_get();
 
-	(void)path;
 	if (file->fh == CONTROL) {
 		return control_write(array, data, size);
 	}
@@ -326,12 +321,11 @@ static int array_write(const char *path, const char *data, size_t size, off_t of
 	return (int)count;
 }
 
-static int array_fallocate(const char *path, int mode, off_t offset, off_t length,
+static int array_fallocate(const char *, int mode, off_t offset, off_t length,
 			   struct fuse_file_info *file)
 {
 	struct array *array = array_get();
 
-	(void)path;
 	if (file->fh == CONTROL) {
 		return -EINVAL;
 	}
@@ -358,10 +352,8 @@ static int array_fallocate(const char *path, int mode, off_t offset, off_t lengt
 }
 
 /* After ENOSYS the kernel sends no further flush. */
-static int array_fsync(const char *path, int only_data, struct fuse_file_info *file)
+static int array_fsync(const char *, int, struct fuse_file_info *file)
 {
-	(void)path;
-	(void)only_data;
 	if (array_get()->undo == NULL) {
 		return -ENOSYS;
 	}

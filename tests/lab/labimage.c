@@ -13,7 +13,6 @@
 
 #include <err.h>
 #include <linux/fuse.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <sys/ioctl.h>

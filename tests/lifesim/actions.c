@@ -205,7 +205,7 @@ static const struct action written[] = {
 
 struct action actions[ACTIONS_MAX];
 size_t action_count;
-_Static_assert(VX_COUNT_OF(written) <= ACTIONS_MAX, "ACTIONS_MAX is too small");
+static_assert(VX_COUNT_OF(written) <= ACTIONS_MAX, "ACTIONS_MAX is too small");
 
 static bool verb_is_written(const char *name)
 {

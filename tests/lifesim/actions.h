@@ -3,7 +3,6 @@
 #ifndef VX_TESTS_LIFESIM_ACTIONS_H
 #define VX_TESTS_LIFESIM_ACTIONS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define ACTIONS_MAX 192

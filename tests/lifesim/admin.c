@@ -301,9 +301,8 @@ void admin_play_init(const struct step *step)
 	}
 }
 
-void admin_play_await(const struct step *step)
+void admin_play_await(const struct step *)
 {
-	(void)step;
 	(void)admin_await_group(RETURN_LIMIT_US / 2);
 }
 

@@ -188,10 +188,9 @@ static bool volume_has_device(const struct model_volume *volume, const struct ho
 
 static int range_transfer(const struct access *range)
 {
-	static const char *const words[] = {
-		[IO_READ] = "read", [IO_WRITE] = "write",     [IO_ZERO] = "zeroing",
-		[IO_HOLE] = "hole", [IO_DISCARD] = "discard", [IO_FLUSH] = "flush"
-	};
+	static const char *const words[] = { [IO_READ] = "read",       [IO_WRITE] = "write",
+					     [IO_ZERO] = "zeroing",    [IO_HOLE] = "hole",
+					     [IO_DISCARD] = "discard", [IO_FLUSH] = "flush" };
 	struct model_volume *volume = range->volume;
 
 	range_await(range);
@@ -458,9 +457,8 @@ static void applications_tick(void *ctx)
 		    ctx);
 }
 
-void application_play_start(const struct step *step)
+void application_play_start(const struct step *)
 {
-	(void)step;
 	stopped = false;
 	applications_tick(NULL);
 }

@@ -183,9 +183,8 @@ WRAP(bool, image_chain_open, struct image_work *work, const char *directory, cha
 }
 
 /* The first transfer finds out. */
-WRAP(bool, image_export_is_writable, struct image_work *work)
+WRAP(bool, image_export_is_writable, struct image_work *)
 {
-	(void)work;
 	return true;
 }
 

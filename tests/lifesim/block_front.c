@@ -96,9 +96,8 @@ static int block_start(struct iod *iod, void **out_front)
 	return player_has(WITH_DEVICES) ? 0 : -ENODEV;
 }
 
-static void block_stop(void *front)
+static void block_stop(void *)
 {
-	(void)front;
 }
 
 static void block_follow(void *ctx);
@@ -175,17 +174,15 @@ static void block_notice(void *ctx)
 			 "mounted");
 }
 
-static void block_find_mounts(void *device, struct gather *gather)
+static void block_find_mounts(void *device, struct gather *)
 {
-	(void)gather;
 	block_notice(device);
 }
 
-static void block_find_user(void *ctx, struct gather *gather)
+static void block_find_user(void *ctx, struct gather *)
 {
 	const struct device *device = ctx;
 
-	(void)gather;
 	opens_use(&device->volume->group->iod->opens, device->volume, 0,
 		  device->is_mounted ? "mounted" : "");
 }
@@ -202,15 +199,13 @@ static void block_cache(void *ctx, enum front_cache_step step, struct gather *ga
 	gather_end(gather, device->is_dirty && step != FRONT_CACHE_USERS ? -ESTALE : 0, "");
 }
 
-static void block_where(void *front, const struct volume *volume, char *out, size_t size)
+static void block_where(void *, const struct volume *volume, char *out, size_t size)
 {
-	(void)front;
 	snprintf(out, size, "block:%s", volume->conf->name);
 }
 
-static struct front_driver block_driver(const void *front)
+static struct front_driver block_driver(const void *)
 {
-	(void)front;
 	return (struct front_driver){ "sim", "", true };
 }
 
@@ -219,9 +214,8 @@ static uint64_t block_length(const void *device)
 	return ((const struct device *)device)->volume->conf->length;
 }
 
-static const char *block_trouble(const void *device)
+static const char *block_trouble(const void *)
 {
-	(void)device;
 	return "";
 }
 

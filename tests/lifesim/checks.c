@@ -210,9 +210,8 @@ void checks_play_status(const struct step *step)
 	checks_status(step_host(step), model_named(step->volume));
 }
 
-void checks_play_copies(const struct step *step)
+void checks_play_copies(const struct step *)
 {
-	(void)step;
 	checks_copies();
 }
 

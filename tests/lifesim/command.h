@@ -3,8 +3,6 @@
 #ifndef VX_TESTS_LIFESIM_COMMAND_H
 #define VX_TESTS_LIFESIM_COMMAND_H
 
-#include <stdbool.h>
-
 /* Returns true if the commands of the last such step have succeeded. */
 bool command_has_succeeded(void);
 

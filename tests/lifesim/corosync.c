@@ -236,15 +236,13 @@ static void qdevice_switch(bool is_cut)
 	quorum_tell_all();
 }
 
-void corosync_play_cut_qdevice(const struct step *step)
+void corosync_play_cut_qdevice(const struct step *)
 {
-	(void)step;
 	qdevice_switch(true);
 }
 
-void corosync_play_repair_qdevice(const struct step *step)
+void corosync_play_repair_qdevice(const struct step *)
 {
-	(void)step;
 	qdevice_switch(false);
 }
 
@@ -356,11 +354,10 @@ static void ring_tell_change(struct corosync_cpg *cpg, const struct notice *befo
 	}
 }
 
-static void ring_form(void *ctx)
+static void ring_form(void *)
 {
 	struct notice before[HOSTS_MAX];
 
-	(void)ctx;
 	for (unsigned int i = 0; i < world.host_count; i++) {
 		before[i] = notice_of_ring(i);
 	}
@@ -460,9 +457,8 @@ void corosync_pause(struct host *host)
 	corosync_isolate(host);
 }
 
-static void ring_tell_unaware(void *ctx)
+static void ring_tell_unaware(void *)
 {
-	(void)ctx;
 	if (ring.unaware == NULL) {
 		return;
 	}
@@ -518,9 +514,8 @@ void corosync_cpg_destroy(struct corosync_cpg *cpg)
 	}
 }
 
-bool corosync_cpg_is_full(const struct corosync_cpg *cpg)
+bool corosync_cpg_is_full(const struct corosync_cpg *)
 {
-	(void)cpg;
 	return false;
 }
 
@@ -531,12 +526,11 @@ int corosync_cpg_send(struct corosync_cpg *cpg, uint8_t *data, size_t length)
 	return 0;
 }
 
-int corosync_quorum_create(struct loop *loop, const struct corosync_quorum_ops *ops, void *ctx,
+int corosync_quorum_create(struct loop *, const struct corosync_quorum_ops *ops, void *ctx,
 			   struct corosync_quorum **out_quorum)
 {
 	struct corosync_quorum *quorum = world_alloc(sizeof(*quorum));
 
-	(void)loop;
 	*quorum = (struct corosync_quorum){ world.running, ops, ctx };
 	ring.quorum[world.running->host->index] = quorum;
 	world_later(world_delay(100, 5 * MS), world.running, quorum_deliver, quorum);
@@ -598,7 +592,6 @@ int corosync_cfg_create(struct loop *loop, void (*shutdown)(void *ctx, bool forc
 	return 0;
 }
 
-void corosync_cfg_destroy(struct corosync_cfg *cfg)
+void corosync_cfg_destroy(struct corosync_cfg *)
 {
-	(void)cfg;
 }

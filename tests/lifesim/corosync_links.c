@@ -24,12 +24,11 @@ struct corosync_timing {
 static struct corosync_timing *timings[HOSTS_MAX];
 static uint8_t key_file[HOSTS_MAX], key_of_all;
 
-int corosync_timing_create(struct loop *loop, void (*changed)(void *ctx), void *ctx,
+int corosync_timing_create(struct loop *, void (*changed)(void *ctx), void *ctx,
 			   struct corosync_timing **out_timing)
 {
 	struct corosync_timing *timing = world_alloc(sizeof(*timing));
 
-	(void)loop;
 	*timing = (struct corosync_timing){ .process = world.running,
 					    .changed = changed,
 					    .ctx = ctx };
@@ -44,15 +43,13 @@ void corosync_timing_destroy(struct corosync_timing *timing)
 	}
 }
 
-uint32_t corosync_timing_stall_ms(const struct corosync_timing *timing)
+uint32_t corosync_timing_stall_ms(const struct corosync_timing *)
 {
-	(void)timing;
 	return world.ring_stall_ms ?: STALL_MS;
 }
 
-uint32_t corosync_timing_vote_ms(const struct corosync_timing *timing)
+uint32_t corosync_timing_vote_ms(const struct corosync_timing *)
 {
-	(void)timing;
 	return 0;
 }
 
@@ -67,9 +64,8 @@ size_t corosync_cmap_key(uint8_t out_key[COROSYNC_KEY_MAX])
 	return KEY_BYTES;
 }
 
-size_t corosync_reader_key(struct corosync_reader *reader, uint8_t out_key[COROSYNC_KEY_MAX])
+size_t corosync_reader_key(struct corosync_reader *, uint8_t out_key[COROSYNC_KEY_MAX])
 {
-	(void)reader;
 	return corosync_cmap_key(out_key);
 }
 
@@ -79,15 +75,13 @@ int corosync_reader_create(struct corosync_reader **out_reader)
 	return 0;
 }
 
-void corosync_reader_destroy(struct corosync_reader *reader)
+void corosync_reader_destroy(struct corosync_reader *)
 {
-	(void)reader;
 }
 
-int corosync_links_read(struct corosync_reader *reader, const struct cluster_info *info,
+int corosync_links_read(struct corosync_reader *, const struct cluster_info *info,
 			struct corosync_links *out_links)
 {
-	(void)reader;
 	memset(out_links, 0, sizeof(*out_links));
 	out_links->count = info->count;
 	for (size_t i = 0; i < info->count; i++) {
@@ -123,12 +117,11 @@ void corosync_play_key(const struct step *step)
 	}
 }
 
-void corosync_play_reload(const struct step *step)
+void corosync_play_reload(const struct step *)
 {
 	const uint64_t began_us = world.now_us;
 	bool is_replaced = key_file[0] != key_of_all;
 
-	(void)step;
 	for (unsigned int i = 0; i < world.host_count; i++) {
 		is_replaced &= key_file[i] == key_file[0];
 		if (timings[i] != NULL) {

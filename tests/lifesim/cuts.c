@@ -52,11 +52,10 @@ static int probe_main(void *ctx)
 	return error == -ENODEV ? -ENOENT : error;
 }
 
-WRAP(int, volume_read, const char *group, const char *volume, unsigned int timeout_ms)
+WRAP(int, volume_read, const char *, const char *volume, unsigned int timeout_ms)
 {
 	struct probe *probe = world_alloc(sizeof(*probe));
 
-	(void)group;
 	snprintf(probe->volume, sizeof(probe->volume), "%s", volume);
 
 	struct process *process = process_start(world.running->host, "probe", probe_main, probe);

@@ -2,7 +2,6 @@
 /* What the daemons expect of their host: base/process/daemon.h, child.h, log.h and paths.h. */
 #include "base/process/daemon.h"
 
-#include <assert.h>
 #include <errno.h>
 #include <getopt.h>
 #include <stdarg.h>
@@ -92,18 +91,16 @@ pid_t daemon_running(const char *name)
 	return 0;
 }
 
-int daemon_start(const char *name, bool foreground, struct daemon **out_daemon, pid_t *out_pid)
+int daemon_start(const char *name, bool, struct daemon **out_daemon, pid_t *out_pid)
 {
-	(void)foreground;
 	*out_daemon = NULL;
 	*out_pid = daemon_running(name);
 	world.running->is_daemon = *out_pid == 0;
 	return *out_pid == 0 ? 0 : -VX_E_BUSY;
 }
 
-int daemon_ready(struct daemon *daemon)
+int daemon_ready(struct daemon *)
 {
-	(void)daemon;
 	daemon_report_start(world.running, 0);
 	return 0;
 }
@@ -114,14 +111,12 @@ bool daemon_died(const char *name)
 	return daemon_running(name) == 0;
 }
 
-void daemon_end(struct daemon *daemon)
+void daemon_end(struct daemon *)
 {
-	(void)daemon;
 }
 
-int daemon_told(const char *name)
+int daemon_told(const char *)
 {
-	(void)name;
 	return 0;
 }
 
@@ -172,13 +167,12 @@ static void child_on_end(void *ctx, int status)
 }
 
 /* The other children, "vxiod --settle" and "vxclustadm coverage", find nothing wrong. */
-int child_spawn(struct loop *loop, const struct child_spec *spec,
+int child_spawn(struct loop *, const struct child_spec *spec,
 		void (*ended)(void *ctx, const struct child_end *end), void *ctx,
 		struct child **out_child)
 {
 	struct child *child = world_alloc(sizeof(*child));
 
-	(void)loop;
 	*child = (struct child){ .parent = world.running, .ended = ended, .ctx = ctx };
 	*out_child = child;
 	if (strcmp(spec->argv[0], "vxconfigd") == 0) {
@@ -192,9 +186,8 @@ int child_spawn(struct loop *loop, const struct child_spec *spec,
 	return 0;
 }
 
-void child_kill(struct child *child)
+void child_kill(struct child *)
 {
-	(void)child;
 }
 
 void child_forget(struct child *child)
@@ -214,9 +207,8 @@ int settle_run(bool starts, unsigned int limit_ms, char *out_reason)
 	return 0;
 }
 
-int io_lock_take(int fd)
+int io_lock_take(int)
 {
-	(void)fd;
 	return 0;
 }
 
@@ -249,9 +241,8 @@ void log_stop(void)
 {
 }
 
-void log_debug_set(bool debug)
+void log_debug_set(bool)
 {
-	(void)debug;
 }
 
 void log_bug(const char *format, ...)
@@ -295,8 +286,7 @@ const char *path_conf_file(void)
 	return path;
 }
 
-int path_conf_file_use(const char *path)
+int path_conf_file_use(const char *)
 {
-	(void)path;
 	return -ENOTSUP;
 }

@@ -213,9 +213,8 @@ static bool end_wait_for_relayouts(void)
 	return true;
 }
 
-void ending_play_finish(const struct step *step)
+void ending_play_finish(const struct step *)
 {
-	(void)step;
 	restarts_end();
 	if (!end_wait_for_group()) {
 		return;

@@ -109,11 +109,10 @@ void expect_play_command(const struct step *step)
 	expect(step, command_probe);
 }
 
-static bool log_probe(const struct step *step, struct host *host)
+static bool log_probe(const struct step *step, struct host *)
 {
 	const char *line = step->lacks != NULL ? journal_find(step->lacks) : NULL;
 
-	(void)host;
 	if (line != NULL) {
 		return unmet("the log has this line: %s", line);
 	}
@@ -169,9 +168,8 @@ static bool io_probe(const struct step *step, struct host *host)
 	return result_fits(step, host, process);
 }
 
-static bool waiting_probe(const struct step *step, struct host *host)
+static bool waiting_probe(const struct step *step, struct host *)
 {
-	(void)host;
 	for (size_t i = awaited_count; i < waiting_count; i++) {
 		if (!result_fits(step, waiting[i]->host, waiting[i])) {
 			return false;

@@ -56,9 +56,8 @@ static uint64_t last_on_disk_us[DISKS_MAX][FAULT_KIND_COUNT];
 static uint64_t last_on_host_us[HOSTS_MAX]; /* the same for the HOST_FAULTS */
 static uint8_t *saved_bytes[DISKS_MAX];
 
-static void fault_on_end(void *ctx)
+static void fault_on_end(void *)
 {
-	(void)ctx;
 	faults.pending--;
 	faults.changed_us = world.now_us;
 }
@@ -322,15 +321,13 @@ static int race_run(void *ctx)
 
 /* ---- sites: host a has the odd disks, and the other hosts have the even ones ---- */
 
-static void site_return(void *ctx)
+static void site_return(void *)
 {
-	(void)ctx;
 	faults.site_is_lost = false;
 }
 
-static void site_fail(void *ctx)
+static void site_fail(void *)
 {
-	(void)ctx;
 	effect_begin(FAULT_site, &world.host[0], NULL, 100 * SECONDS);
 	faults.site_is_lost = true;
 	fault_end_after(80 * SECONDS, site_return, NULL);
@@ -413,9 +410,8 @@ static void fault_stall(const struct step *step, struct host *host)
 
 /* ---- faults of one disk ---- */
 
-static void fault_death(const struct step *step, struct san_disk *disk)
+static void fault_death(const struct step *, struct san_disk *disk)
 {
-	(void)step;
 	world_trace("FAULT %s dies", disk->name);
 	disk->dead = true;
 }

@@ -62,9 +62,8 @@ void fencings_play_isolate(const struct step *step)
 	corosync_isolate(step_host(step));
 }
 
-void fencings_play_partition(const struct step *step)
+void fencings_play_partition(const struct step *)
 {
-	(void)step;
 	note_loss();
 	corosync_partition();
 }
@@ -90,9 +89,8 @@ void fencings_play_wake(const struct step *step)
 	corosync_wake();
 }
 
-void fencings_play_reunite(const struct step *step)
+void fencings_play_reunite(const struct step *)
 {
-	(void)step;
 	note_loss();
 	corosync_reunite();
 }
@@ -102,15 +100,13 @@ void fencings_play_force_quorum(const struct step *step)
 	corosync_expect_own_ring(step_host(step));
 }
 
-void fencings_play_break(const struct step *step)
+void fencings_play_break(const struct step *)
 {
-	(void)step;
 	fencer_set_broken(true);
 }
 
-void fencings_play_repair(const struct step *step)
+void fencings_play_repair(const struct step *)
 {
-	(void)step;
 	fencer_set_broken(false);
 }
 

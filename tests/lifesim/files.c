@@ -96,9 +96,8 @@ void files_keep(void)
 	must(nftw(world.dir, file_keep, 16, FTW_PHYS | FTW_ACTIONRETVAL) == 0);
 }
 
-static int file_compare(const char *path, const struct stat *status, int type, struct FTW *walk)
+static int file_compare(const char *path, const struct stat *status, int type, struct FTW *)
 {
-	(void)walk;
 	if (strncmp(path + strlen(world.dir), LINKS, strlen(LINKS)) == 0) {
 		return 0;
 	}

@@ -101,9 +101,8 @@ static int front_start_none(struct iod *iod, void **out_front)
 	return -ENODEV;
 }
 
-static void front_stop(void *front)
+static void front_stop(void *)
 {
-	(void)front;
 }
 
 static int front_add(void *front, struct volume *volume, void **out_device)
@@ -143,15 +142,13 @@ static void front_remove(void *front, void *state, void (*done)(void *ctx), void
 	}
 }
 
-static void front_where(void *front, const struct volume *volume, char *out, size_t size)
+static void front_where(void *, const struct volume *volume, char *out, size_t size)
 {
-	(void)front;
 	snprintf(out, size, "sim:%s", volume->conf->name);
 }
 
-static const char *front_trouble(const void *device)
+static const char *front_trouble(const void *)
 {
-	(void)device;
 	return "";
 }
 
@@ -164,9 +161,9 @@ static const struct front_ops front_sim = { .name = "sim",
 					    .where = front_where };
 static const struct front_ops front_none = { .name = "none", .start = front_start_none };
 
-const struct front_ops *const front_table[FRONT_COUNT] = {
-	[FRONT_fuse] = &front_sim, [FRONT_nbd] = &front_none, [FRONT_block] = &front_sim_block
-};
+const struct front_ops *const front_table[FRONT_COUNT] = { [FRONT_fuse] = &front_sim,
+							   [FRONT_nbd] = &front_none,
+							   [FRONT_block] = &front_sim_block };
 
 /* ---- one transfer ---- */
 
@@ -247,12 +244,11 @@ static void transfer_submit(struct lane_call *call)
 	io_submit(request);
 }
 
-static void transfer_on_open(struct opening *opening, int error, const char *reason)
+static void transfer_on_open(struct opening *opening, int error, const char *)
 {
 	struct transfer *transfer = (struct transfer *)opening;
 	const struct volume *volume = transfer->device->volume;
 
-	(void)reason;
 	if (volume == NULL && opening->entry != NULL) { /* A rename has overtaken the open. */
 		opens_remove(&transfer->device->iod->opens, opening->entry);
 	}
@@ -312,11 +308,10 @@ int front_transfer(const struct front_io *io)
 
 static struct transfer *held[HOSTS_MAX];
 
-static void hold_on_open(struct opening *opening, int error, const char *reason)
+static void hold_on_open(struct opening *opening, int error, const char *)
 {
 	struct transfer *transfer = (struct transfer *)opening;
 
-	(void)reason;
 	transfer->error = error;
 	thread_wake(transfer->thread);
 }

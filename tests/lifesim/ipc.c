@@ -200,12 +200,11 @@ void ipc_drop(const struct process *process)
 
 /* ---- servers ---- */
 
-int ipc_server_create(struct loop *loop, const char *name, const struct ipc_server_ops *ops,
-		      void *ctx, struct ipc_server **out_server)
+int ipc_server_create(struct loop *, const char *name, const struct ipc_server_ops *ops, void *ctx,
+		      struct ipc_server **out_server)
 {
 	struct ipc_server *server = world_alloc(sizeof(*server));
 
-	(void)loop;
 	*server = (struct ipc_server){
 		.process = world.running, .name = name, .ops = *ops, .ctx = ctx
 	};
@@ -236,9 +235,8 @@ pid_t ipc_peer_pid(const struct ipc_peer *peer)
 	return peer->process->pid;
 }
 
-uid_t ipc_peer_uid(const struct ipc_peer *peer)
+uid_t ipc_peer_uid(const struct ipc_peer *)
 {
-	(void)peer;
 	return 0;
 }
 
@@ -270,12 +268,11 @@ static void client_connect(void *ctx)
 	client->ops.connected(client->ctx);
 }
 
-int ipc_client_create(struct loop *loop, const char *name, const struct ipc_client_ops *ops,
-		      void *ctx, struct ipc_client **out_client)
+int ipc_client_create(struct loop *, const char *name, const struct ipc_client_ops *ops, void *ctx,
+		      struct ipc_client **out_client)
 {
 	struct ipc_client *client = world_alloc(sizeof(*client));
 
-	(void)loop;
 	*client = (struct ipc_client){ .name = name, .ops = *ops, .ctx = ctx };
 	world_later(world_delay(1, MS), world.running, client_connect, client);
 	*out_client = client;

@@ -67,15 +67,13 @@ void journal_check_triggers(void)
 	}
 }
 
-void journal_play_mark(const struct step *step)
+void journal_play_mark(const struct step *)
 {
-	(void)step;
 	mark = line_count;
 }
 
-void journal_play_disarm(const struct step *step)
+void journal_play_disarm(const struct step *)
 {
-	(void)step;
 	for (size_t i = 0; i < trigger_count; i++) {
 		triggers[i]->fn = NULL;
 	}

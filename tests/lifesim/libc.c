@@ -193,9 +193,8 @@ WRAP(int, clock_gettime, clockid_t clock, struct timespec *out)
 	return 0;
 }
 
-WRAP(ssize_t, getrandom, void *data, size_t length, unsigned int flags)
+WRAP(ssize_t, getrandom, void *data, size_t length, unsigned int)
 {
-	(void)flags;
 	for (size_t i = 0; i < length; i++) {
 		((uint8_t *)data)[i] = (uint8_t)random_below(FOR_IDS, 256);
 	}
@@ -250,9 +249,8 @@ WRAP(uid_t, geteuid, void)
 	return 0;
 }
 
-WRAP(int, sigprocmask, int how, const sigset_t *set, sigset_t *out_old)
+WRAP(int, sigprocmask, int how, const sigset_t *, sigset_t *out_old)
 {
-	(void)set;
 	return __real_sigprocmask(how, NULL, out_old);
 }
 

@@ -74,9 +74,8 @@ static int request_run(const struct nbd_handle *h, struct disk_transfer transfer
 	return result_of(error ?: result);
 }
 
-int nbd_pread(struct nbd_handle *h, void *buf, size_t count, uint64_t offset, uint32_t flags)
+int nbd_pread(struct nbd_handle *h, void *buf, size_t count, uint64_t offset, uint32_t)
 {
-	(void)flags;
 	return request_run(h, (struct disk_transfer){ TRANSFER_READ, buf, offset, count, false });
 }
 
@@ -86,14 +85,12 @@ int nbd_pwrite(struct nbd_handle *h, const void *buf, size_t count, uint64_t off
 						      (flags & LIBNBD_CMD_FLAG_FUA) != 0 });
 }
 
-int nbd_zero(struct nbd_handle *h, uint64_t count, uint64_t offset, uint32_t flags)
+int nbd_zero(struct nbd_handle *h, uint64_t count, uint64_t offset, uint32_t)
 {
-	(void)flags;
 	return request_run(h, (struct disk_transfer){ TRANSFER_PUNCH, NULL, offset, count, false });
 }
 
-int nbd_flush(struct nbd_handle *h, uint32_t flags)
+int nbd_flush(struct nbd_handle *h, uint32_t)
 {
-	(void)flags;
 	return request_run(h, (struct disk_transfer){ .kind = TRANSFER_FLUSH });
 }

@@ -154,9 +154,8 @@ int loop_fd_add(struct loop *loop, int fd, int events, void (*fn)(void *ctx, int
 	return 0;
 }
 
-int loop_fd_del(struct loop *loop, int fd)
+int loop_fd_del(struct loop *, int fd)
 {
-	(void)loop;
 	if (fd >= SOCKET_FIRST) {
 		network_watch(fd, NULL, NULL);
 	}
@@ -209,9 +208,8 @@ int worker_create(struct loop *loop, const char *name, size_t threads, struct wo
 }
 
 /* The process ends next, and its jobs with it. */
-void worker_free(struct worker *worker)
+void worker_free(struct worker *)
 {
-	(void)worker;
 }
 
 static LIST_HEAD(, job) running_jobs;

@@ -112,14 +112,12 @@ static bool seeds_on_seed(uint64_t turn, const char **out_failure)
 	return options.keeps_going || !run_has_failed(outcome);
 }
 
-static void count_nothing(uint64_t *count)
+static void count_nothing(uint64_t *)
 {
-	(void)count;
 }
 
-static void print_progress(const uint64_t *count)
+static void print_progress(const uint64_t *)
 {
-	(void)count;
 	tally_print_progress();
 }
 

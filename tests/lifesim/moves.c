@@ -276,9 +276,8 @@ static void meddle(struct host *host)
 }
 
 /* Another host takes one group from the host that has failed in the middle of a move. */
-void moves_play_seize(const struct step *step)
+void moves_play_seize(const struct step *)
 {
-	(void)step;
 	require_begin();
 	thread_sleep(MOVE_US);
 
@@ -330,14 +329,13 @@ void moves_play_try(const struct step *step)
 /* ---- the snapshot ---- */
 
 /* The group of the snapshot or of its origin visits another host, which writes to it. */
-void moves_play_trip(const struct step *step)
+void moves_play_trip(const struct step *)
 {
 	const struct sight sight = settle();
 	const Vx__Config *config = group_with(&sight, random_chance(FOR_CHOICES, 70) ? "s" : "v");
 	struct host *host = host_any(FOR_CHOICES);
 	bool is_forced = random_chance(FOR_CHOICES, 30);
 
-	(void)step;
 	if (config == NULL || host == NULL ||
 	    shell_run(home, "vxdg deport %s", config->dg->name) != 0) {
 		return;
@@ -364,12 +362,11 @@ void moves_play_trip(const struct step *step)
 }
 
 /* The maps do not show that the end of the origin has become zeroes. */
-void moves_play_shrink(const struct step *step)
+void moves_play_shrink(const struct step *)
 {
 	const struct sight sight = settle();
 	const char *group = group_with(&sight, "v")->dg->name;
 
-	(void)step;
 	if (group_with(&sight, "s") == group_with(&sight, "v") ||
 	    shell_run(home, "vxassist -g %s -f shrinkto v 1536k", group) != 0) {
 		return;
@@ -419,13 +416,12 @@ static void snapshot_refresh(const char *group)
 	}
 }
 
-void moves_play_refresh(const struct step *step)
+void moves_play_refresh(const struct step *)
 {
 	const struct sight sight = settle();
 	const Vx__Config *of_origin = group_with(&sight, "v"),
 			 *of_snapshot = group_with(&sight, "s");
 
-	(void)step;
 	if (estate.volume[SNAPSHOT].is_lost) {
 		return;
 	}
@@ -440,13 +436,12 @@ void moves_play_refresh(const struct step *step)
 }
 
 /* T27: d6 goes away in the middle of a move, is given up, and returns with its old label. */
-void moves_play_lose_disk(const struct step *step)
+void moves_play_lose_disk(const struct step *)
 {
 	struct sight sight = settle();
 	const Vx__Config *source = group_with(&sight, "x"), *target = group_with(&sight, "v");
 	char line[128];
 
-	(void)step;
 	for (size_t i = 0; i < source->n_plex; i++) { /* d6 must not have the last good plex. */
 		if (source->plex[i]->kstate == VX__KSTATE__KS_DETACHED ||
 		    plex_is_attaching(source->plex[i])) {
@@ -518,9 +513,8 @@ void moves_play_begin(const struct step *step)
 	estate.changed = 0;
 }
 
-void moves_play_check(const struct step *step)
+void moves_play_check(const struct step *)
 {
-	(void)step;
 	checked_groups = settle();
 	volumes_check(&checked_groups);
 	volumes_write();
@@ -537,11 +531,10 @@ struct host *moves_home(void)
 }
 
 /* Joins all groups into "data", which model.c follows from its import on. */
-void moves_play_end(const struct step *step)
+void moves_play_end(const struct step *)
 {
 	struct sight sight = settle();
 
-	(void)step;
 	for (unsigned int round = 0;
 	     sight.count > 1 || shell_run(home, "vxdg deport %s", sight.group[0]->dg->name) != 0;
 	     round++) {

@@ -24,7 +24,7 @@ struct segment {
 	STAILQ_ENTRY(segment) link;
 	enum { SEGMENT_OPEN, SEGMENT_DATA, SEGMENT_CLOSE } kind;
 	size_t length, taken;
-	uint8_t data[];
+	uint8_t data[] __attribute__((counted_by(length)));
 };
 
 STAILQ_HEAD(segment_list, segment);
@@ -381,15 +381,13 @@ static int listener_create(bool is_tcp, unsigned int link)
 	return socket->fd;
 }
 
-int socket_listen_tcp(const char *address, uint16_t port)
+int socket_listen_tcp(const char *address, uint16_t)
 {
-	(void)port;
 	return listener_create(true, address_link(address));
 }
 
-int socket_listen_local(const char *path)
+int socket_listen_local(const char *)
 {
-	(void)path;
 	return listener_create(false, 0);
 }
 
@@ -417,11 +415,10 @@ static int connection_create(struct host *to, bool is_tcp, unsigned int link)
 	return own->fd;
 }
 
-int socket_connect_tcp(const char *own_address, const char *address, uint16_t port)
+int socket_connect_tcp(const char *own_address, const char *address, uint16_t)
 {
 	const unsigned int link = address_link(address);
 
-	(void)port;
 	if (address_link(own_address) != link) {
 		world_fail("CRASH a daemon connects from %s to %s", own_address, address);
 	}
@@ -433,15 +430,13 @@ void socket_peer_address(int fd, char out_address[SOCKET_ADDRESS_SIZE])
 	network_address(socket_of(fd)->peer->host, socket_of(fd)->link, out_address);
 }
 
-void socket_limit(int fd, uint32_t bytes)
+void socket_limit(int fd, uint32_t)
 {
-	(void)bytes;
 	socket_of(fd)->is_limited = true;
 }
 
-int socket_connect_local(const char *path)
+int socket_connect_local(const char *)
 {
-	(void)path;
 	return connection_create(world.running->host, false, 0);
 }
 

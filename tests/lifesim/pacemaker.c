@@ -143,28 +143,24 @@ void fence_look(struct fence *fence, uint64_t cookie, bool apart)
 }
 
 /* Here the next query takes the place of the one under way in any case. */
-void fence_cancel(struct fence *fence)
+void fence_cancel(struct fence *)
 {
-	(void)fence;
 }
 
-bool fence_uses_reservations(const struct fence *fence)
+bool fence_uses_reservations(const struct fence *)
 {
-	(void)fence;
 	return player_has(WITH_RESERVATIONS);
 }
 
-bool fence_is_disabled(const struct fence *fence)
+bool fence_is_disabled(const struct fence *)
 {
-	(void)fence;
 	return false;
 }
 
 /* ---- Pacemaker's tools ---- */
 
-int pacemaker_create(struct loop *loop, struct pacemaker **out_pacemaker)
+int pacemaker_create(struct loop *, struct pacemaker **out_pacemaker)
 {
-	(void)loop;
 	*out_pacemaker = world_alloc(sizeof(**out_pacemaker));
 	cib_parse("", &(*out_pacemaker)->cib);
 	return 0;
@@ -177,9 +173,8 @@ void pacemaker_destroy(struct pacemaker *pacemaker)
 	}
 }
 
-int pacemaker_terminate(struct pacemaker *pacemaker, const char *node)
+int pacemaker_terminate(struct pacemaker *, const char *node)
 {
-	(void)pacemaker;
 	for (unsigned int i = 0; i < world.host_count; i++) {
 		/* An isolated host has no quorum, or loses the race. */
 		if (strcmp(world.host[i].node, node) == 0 &&
@@ -190,9 +185,8 @@ int pacemaker_terminate(struct pacemaker *pacemaker, const char *node)
 	return 0;
 }
 
-int pacemaker_fence(struct pacemaker *pacemaker, const char *node, bool split)
+int pacemaker_fence(struct pacemaker *pacemaker, const char *node, bool)
 {
-	(void)split;
 	return pacemaker_terminate(pacemaker, node);
 }
 
@@ -223,10 +217,9 @@ static void pacemaker_answer_stops(void *ctx)
 	}
 }
 
-int pacemaker_stops_without_quorum(struct pacemaker *pacemaker, const char *node,
+int pacemaker_stops_without_quorum(struct pacemaker *pacemaker, const char *,
 				   void (*fn)(void *ctx, enum pacemaker_answer answer), void *ctx)
 {
-	(void)node;
 	if ((stopping >> world.running->host->index & 1) == 0) {
 		return -ENOENT;
 	}
@@ -246,9 +239,8 @@ const struct cib *pacemaker_cib(const struct pacemaker *pacemaker)
 	return &pacemaker->cib;
 }
 
-int pacemaker_cib_refresh(struct pacemaker *pacemaker)
+int pacemaker_cib_refresh(struct pacemaker *)
 {
-	(void)pacemaker;
 	return 0;
 }
 
@@ -265,9 +257,8 @@ int pacemaker_fail(struct pacemaker *pacemaker, const char *node)
 	return 0;
 }
 
-bool pacemaker_is_told_of_failure(const struct pacemaker *pacemaker)
+bool pacemaker_is_told_of_failure(const struct pacemaker *)
 {
-	(void)pacemaker;
 	return true;
 }
 

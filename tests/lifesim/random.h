@@ -3,7 +3,6 @@
 #ifndef VX_TESTS_LIFESIM_RANDOM_H
 #define VX_TESTS_LIFESIM_RANDOM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum generator {

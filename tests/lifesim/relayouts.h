@@ -3,8 +3,6 @@
 #ifndef VX_TESTS_LIFESIM_RELAYOUTS_H
 #define VX_TESTS_LIFESIM_RELAYOUTS_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 /* Checks a committed change. before may be NULL. */

@@ -35,16 +35,14 @@ void resources_refresh(void)
 	}
 }
 
-void resources_play_create(const struct step *step)
+void resources_play_create(const struct step *)
 {
-	(void)step;
 	configuration = RESOURCE;
 	thread_sleep(NOTICE_US);
 }
 
-void resources_play_delete(const struct step *step)
+void resources_play_delete(const struct step *)
 {
-	(void)step;
 	configuration = "<resources/>";
 	thread_sleep(NOTICE_US);
 }

@@ -379,9 +379,8 @@ static void restart_check(void)
 	}
 }
 
-void restarts_play_check(const struct step *step)
+void restarts_play_check(const struct step *)
 {
-	(void)step;
 	restart_check();
 }
 

@@ -158,9 +158,8 @@ void restore_choose_plexes(struct host *host, const Vx__Config *config)
 	}
 }
 
-void restore_play_wipe(const struct step *step)
+void restore_play_wipe(const struct step *)
 {
-	(void)step;
 	thread_sleep(CALM_US + SECONDS);
 	if (admin_find_group()) {
 		restore_make_necessary(admin.host);

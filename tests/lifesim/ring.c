@@ -117,19 +117,16 @@ void ring_flush(struct ring *ring, struct ring_op *op, int fd)
 	ring_transfer(ring, op, (struct san_io){ .op = SAN_FLUSH, .fd = fd });
 }
 
-void ring_fallocate(struct ring *ring, struct ring_op *op, int fd, int mode, uint64_t offset,
+void ring_fallocate(struct ring *ring, struct ring_op *op, int fd, int, uint64_t offset,
 		    uint64_t length)
 {
-	(void)mode;
 	ring_transfer(ring, op,
 		      (struct san_io){ SAN_WRITE, fd, NULL, offset, length, .is_durable = false });
 }
 
 /* The kernel may return less even with all, so the caller must cope with that. */
-void ring_receive(struct ring *ring, struct ring_op *op, int fd, void *data, uint32_t length,
-		  int all)
+void ring_receive(struct ring *ring, struct ring_op *op, int fd, void *data, uint32_t length, int)
 {
-	(void)all;
 	network_receive(fd, data, length, completion_post, completion_new(ring, op));
 }
 
@@ -181,31 +178,26 @@ int lane_start(struct mailbox *main_box, enum ring_kind kind, struct ring_team *
 
 /* The rest only makes the real ring faster, or frees what ends with the process here. */
 
-void lane_stop(struct lane *lane)
+void lane_stop(struct lane *)
 {
-	(void)lane;
 }
 
-void ring_destroy(struct ring *ring)
+void ring_destroy(struct ring *)
 {
-	(void)ring;
 }
 
-int ring_team_create(unsigned int count, struct ring_team **out_team)
+int ring_team_create(unsigned int, struct ring_team **out_team)
 {
-	(void)count;
 	*out_team = NULL;
 	return 0;
 }
 
-void ring_team_free(struct ring_team *team)
+void ring_team_free(struct ring_team *)
 {
-	(void)team;
 }
 
-void ring_submit(struct ring *ring)
+void ring_submit(struct ring *)
 {
-	(void)ring;
 }
 
 void ring_register(struct ring *ring, void *memory, size_t length)

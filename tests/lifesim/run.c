@@ -36,7 +36,7 @@ static int remove_entry(const char *path, const struct stat *status, int type, s
 	return remove(path);
 }
 
-__attribute__((noreturn)) static void run_child(struct script *script, void (*draw)(void))
+[[noreturn]] static void run_child(struct script *script, void (*draw)(void))
 {
 	const struct rlimit cpu = { RUN_CPU_S, RUN_CPU_S };
 	FILE *text = fmemopen(outcome->script, sizeof(outcome->script), "w");

@@ -26,7 +26,7 @@ const struct outcome *run_branch(void (*fn)(void *ctx), void *ctx);
 /* Forgets the outcome of a branch, before this run goes on by itself. */
 void run_resume(void);
 /* Ends the run as passed, or as void if what follows cannot happen in it. */
-__attribute__((noreturn)) void run_end(bool is_void);
+[[noreturn]] void run_end(bool is_void);
 
 static inline bool run_has_failed(const struct outcome *outcome)
 {

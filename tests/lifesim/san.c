@@ -326,9 +326,9 @@ static void transfer_arrive(void *ctx)
 
 void san_submit(const struct san_io *io)
 {
-	static const char *const op_names[] = {
-		[SAN_READ] = "reads", [SAN_WRITE] = "writes", [SAN_FLUSH] = "flushes"
-	};
+	static const char *const op_names[] = { [SAN_READ] = "reads",
+						[SAN_WRITE] = "writes",
+						[SAN_FLUSH] = "flushes" };
 	struct transfer *transfer = world_alloc(sizeof(*transfer));
 	uint64_t delay_us = world_delay(50, 4 * MS);
 

@@ -265,9 +265,8 @@ static void pacemaker_tick(void *ctx)
 
 /* ---- steps ---- */
 
-void services_play_start(const struct step *step)
+void services_play_start(const struct step *)
 {
-	(void)step;
 	if (model_named("db") == NULL || model_named("web") == NULL) {
 		world_fail("SETUP the services need the volumes db and web, of at least 1 MiB");
 	}

@@ -54,9 +54,9 @@ int vxclustadm_main(int argc, char **argv);
 WRAP(void, adm_daemons_ask, struct adm_daemon daemon[ADM_DAEMONS], unsigned int limit_ms,
      double stretch)
 {
-	static const char *const names[] = {
-		[ADM_CLUSTD] = "vxclustd", [ADM_CONFIGD] = "vxconfigd", [ADM_IOD] = "vxiod"
-	};
+	static const char *const names[] = { [ADM_CLUSTD] = "vxclustd",
+					     [ADM_CONFIGD] = "vxconfigd",
+					     [ADM_IOD] = "vxiod" };
 
 	(void)limit_ms, (void)stretch;
 	for (size_t i = 0; i < ADM_DAEMONS; i++) {

@@ -75,9 +75,8 @@ WRAP(int, statx, int fd, const char *path, int flags, unsigned int mask, struct 
 }
 
 /* libblkid would read the empty file that stands for the disk, and find no signature. */
-WRAP(int, blkid_do_probe, void *probe)
+WRAP(int, blkid_do_probe, void *)
 {
-	(void)probe;
 	return 1;
 }
 

@@ -85,9 +85,8 @@ static void groups_join(void)
 	}
 }
 
-void split_play_back(const struct step *step)
+void split_play_back(const struct step *)
 {
-	(void)step;
 	thread_sleep(SECONDS); /* The request of a utility that was killed may be under way. */
 	/* The next master may yet commit what a lost one has written. A change waits for that. */
 	if (splitter != NULL && !splitter->up && admin_find_group()) {

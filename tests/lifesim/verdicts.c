@@ -365,11 +365,10 @@ static bool group_recovers(void)
 	return false;
 }
 
-void verdicts_play_await_recovery(const struct step *step)
+void verdicts_play_await_recovery(const struct step *)
 {
 	const uint64_t until_us = world.now_us + RECOVERY_US;
 
-	(void)step;
 	while (!group_recovers() && world.now_us < until_us) {
 		thread_sleep(100 * MS);
 	}

@@ -7,9 +7,8 @@
 #include "tests/lifesim/services.h"
 #include "tests/lifesim/wrap.h"
 
-struct votes votes_ask(unsigned int timeout_ms)
+struct votes votes_ask(unsigned int)
 {
-	(void)timeout_ms;
 	return services_run() ? corosync_votes(world.running->host) : votes_parse("");
 }
 

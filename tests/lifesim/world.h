@@ -5,7 +5,6 @@
 
 #include <limits.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -105,7 +104,7 @@ __attribute__((format(printf, 2, 0))) void world_log(bool is_debug, const char *
 __attribute__((format(printf, 1, 2))) void world_debug(const char *format, ...);
 __attribute__((format(printf, 1, 2))) void world_trace(const char *format, ...);
 /* Ends the run. The text begins with the name of the invariant. */
-__attribute__((noreturn, format(printf, 1, 2))) void world_fail(const char *format, ...);
+[[noreturn]] __attribute__((format(printf, 1, 2))) void world_fail(const char *format, ...);
 
 /* ---- process.c ---- */
 

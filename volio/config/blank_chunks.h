@@ -7,7 +7,6 @@
 #define VX_VOLIO_CONFIG_BLANK_CHUNKS_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 enum blank_set {

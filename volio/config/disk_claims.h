@@ -8,7 +8,6 @@
 #ifndef VX_VOLIO_DISK_CLAIMS_H
 #define VX_VOLIO_DISK_CLAIMS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/worker.h"

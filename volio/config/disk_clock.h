@@ -7,7 +7,6 @@
 #define VX_VOLIO_CONFIG_DISK_CLOCK_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct volconf;

@@ -6,7 +6,6 @@
 #ifndef VX_VOLIO_DISK_ERROR_H
 #define VX_VOLIO_DISK_ERROR_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "volio/os/ring.h"

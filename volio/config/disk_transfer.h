@@ -56,7 +56,8 @@ static inline void disk_submit(struct ring *ring, struct ring_op *op, const stru
 	}
 }
 
-static inline ssize_t disk_run_remote(const struct iodisk *disk, struct disk_transfer transfer)
+[[nodiscard]] static inline ssize_t disk_run_remote(const struct iodisk *disk,
+						    struct disk_transfer transfer)
 {
 	const ssize_t result = disk->remote->run(disk->remote, &transfer);
 
@@ -68,8 +69,8 @@ static inline ssize_t disk_run_remote(const struct iodisk *disk, struct disk_tra
 }
 
 /* Worker thread: the next three are pread(), pwrite() and fdatasync(). */
-static inline ssize_t disk_pread(const struct iodisk *disk, int fd, void *data, size_t length,
-				 uint64_t offset)
+[[nodiscard]] static inline ssize_t disk_pread(const struct iodisk *disk, int fd, void *data,
+					       size_t length, uint64_t offset)
 {
 	const struct disk_transfer transfer = { TRANSFER_READ, data, offset, length, false };
 
@@ -78,8 +79,8 @@ static inline ssize_t disk_pread(const struct iodisk *disk, int fd, void *data, 
 }
 
 /* A remote write is durable, because its host may restart before the flush that follows (V191). */
-static inline ssize_t disk_pwrite(const struct iodisk *disk, int fd, void *data, size_t length,
-				  uint64_t offset)
+[[nodiscard]] static inline ssize_t disk_pwrite(const struct iodisk *disk, int fd, void *data,
+						size_t length, uint64_t offset)
 {
 	const struct disk_transfer transfer = { TRANSFER_WRITE, data, offset, length, true };
 
@@ -87,7 +88,7 @@ static inline ssize_t disk_pwrite(const struct iodisk *disk, int fd, void *data,
 				      : pwrite(fd, data, length, (off_t)offset);
 }
 
-static inline int disk_fdatasync(const struct iodisk *disk, int fd)
+[[nodiscard]] static inline int disk_fdatasync(const struct iodisk *disk, int fd)
 {
 	const struct disk_transfer transfer = { .kind = TRANSFER_FLUSH };
 

@@ -3,7 +3,6 @@
 #ifndef VX_VOLIO_CONFIG_HEALTH_POLICY_H
 #define VX_VOLIO_CONFIG_HEALTH_POLICY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define HEALTH_STRIKES 3

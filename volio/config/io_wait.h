@@ -3,7 +3,6 @@
 #ifndef VX_VOLIO_CONFIG_IO_WAIT_H
 #define VX_VOLIO_CONFIG_IO_WAIT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define IO_WAIT_FOREVER UINT64_MAX

@@ -7,7 +7,6 @@
 #define VX_VOLIO_CONFIG_LEASE_GATE_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -24,7 +24,8 @@ static bool holder_is_shown(const struct lease_holder *holder, const struct leas
 	       claim_is(pair->block[1].claim, holder->record.claim);
 }
 
-static int holder_write(struct lease_holder *holder, enum lease_phase phase, uint32_t block)
+[[nodiscard]] static int holder_write(struct lease_holder *holder, enum lease_phase phase,
+				      uint32_t block)
 {
 	holder->record.phase = phase;
 	holder->record.count++;

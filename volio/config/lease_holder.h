@@ -38,10 +38,10 @@ struct lease_holder {
 /* Begins a bid. A lease that the host has with a lower generation lasts until it expires. */
 void lease_holder_bid(struct lease_holder *holder, struct lease_claim claim, const char *host);
 /* Returns the block to which holder->record is to be written, or HOLDER_NO_WRITE. */
-int lease_holder_on_read(struct lease_holder *holder, const struct lease_pair *pair,
-			 uint64_t began_ms, uint64_t now_ms);
+[[nodiscard]] int lease_holder_on_read(struct lease_holder *holder, const struct lease_pair *pair,
+				       uint64_t began_ms, uint64_t now_ms);
 /* The same for a host that has no I/O to the disk any more. It ends the lease. */
-int lease_holder_release(struct lease_holder *holder, const struct lease_pair *pair);
+[[nodiscard]] int lease_holder_release(struct lease_holder *holder, const struct lease_pair *pair);
 void lease_holder_on_write_error(struct lease_holder *holder);
 /* Returns when the next read is due, if the last read and write have succeeded. */
 uint64_t lease_holder_due_ms(const struct lease_holder *holder);

@@ -3,7 +3,6 @@
 #ifndef VX_VOLIO_CONTROL_CONTEXT_H
 #define VX_VOLIO_CONTROL_CONTEXT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/queue.h>
 

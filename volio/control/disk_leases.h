@@ -10,7 +10,7 @@
 #include "volio/volume/iod.h"
 
 /* Returns 0 or -errno. */
-int disk_leases_create(struct iod *iod);
+[[nodiscard]] int disk_leases_create(struct iod *iod);
 /* Frees nothing if a disk hangs, because the process is about to end anyway. */
 void disk_leases_free(struct iod *iod);
 

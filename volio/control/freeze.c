@@ -110,13 +110,12 @@ static void freezer_fail(struct freezer *freezer, int error, const char *why)
 	freeze_finish(freezer->freeze, error, reason);
 }
 
-static void freezer_on_reply(void *ctx, int revents)
+static void freezer_on_reply(void *ctx, int)
 {
 	struct freezer *freezer = ctx;
 	struct freeze *freeze = freezer->freeze;
 	struct fs_freeze_reply reply;
 
-	(void)revents;
 	if (recv(freezer->socket, &reply, sizeof(reply), MSG_DONTWAIT) != sizeof(reply)) {
 		freezer_fail(freezer, -EIO, "the helper process has died");
 		return;

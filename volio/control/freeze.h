@@ -9,7 +9,6 @@
 #ifndef VX_VOLIO_CONTROL_FREEZE_H
 #define VX_VOLIO_CONTROL_FREEZE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "vxha.pb-c.h"
@@ -22,7 +21,8 @@ void freeze_request(struct iod *iod, uint64_t client_id, const Vx__Ipc *msg);
  * drained yet. Returns 0 if all were still frozen, and else -VX_E_TIMEOUT with a text in out_reason
  * (VX_REASON_MAX).
  */
-int freeze_on_drained(struct iod *iod, const ProtobufCBinaryData *txid, char *out_reason);
+[[nodiscard]] int freeze_on_drained(struct iod *iod, const ProtobufCBinaryData *txid,
+				    char *out_reason);
 /* Thaws the file systems of a transaction. */
 void freeze_end(struct iod *iod, const ProtobufCBinaryData *txid);
 /* Thaws a group's file systems whose client has disconnected, or all of them. */

@@ -7,7 +7,6 @@
 #ifndef VX_VOLIO_CONTROL_HOLD_H
 #define VX_VOLIO_CONTROL_HOLD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "vxha.pb-c.h"

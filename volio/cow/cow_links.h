@@ -77,8 +77,8 @@ struct cow_link **cow_links_from(const struct cow_links *links, uint64_t source,
  * Finds where the byte lies that a volume shows, following only links with ids below before_id.
  * Returns 0, or -ENOENT if a table is missing.
  */
-int cow_locate(const struct cow_links *links, struct cow_place shown, uint64_t before_id,
-	       struct cow_place *out_place);
+[[nodiscard]] int cow_locate(const struct cow_links *links, struct cow_place shown,
+			     uint64_t before_id, struct cow_place *out_place);
 /* Returns the next thing to do before an application may write this region of the volume. */
 struct cow_step cow_step_for_write(const struct cow_links *links, uint64_t volume, uint32_t region);
 /* Returns the next thing to do until a full-sized snapshot or a restore has filled the region. */

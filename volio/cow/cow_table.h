@@ -8,7 +8,6 @@
 #ifndef VX_VOLIO_COW_COW_TABLE_H
 #define VX_VOLIO_COW_COW_TABLE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/format/cow_size.h"

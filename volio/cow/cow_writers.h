@@ -3,7 +3,6 @@
 #ifndef VX_VOLIO_COW_COW_WRITERS_H
 #define VX_VOLIO_COW_COW_WRITERS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* So many requests in a row outweigh the cost of a new session. */

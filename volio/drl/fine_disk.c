@@ -31,7 +31,7 @@ static bool plex_transfer(struct drl_disk *log, uint32_t plex, uint64_t offset, 
 struct fine_map fine_disk_read(struct drl_disk *log, uint64_t hash)
 {
 	const struct volconf *conf = log->conf;
-	_Alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
+	alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
 
 	if (hash == 0 || !volconf_has_fine_map(conf)) {
 		return (struct fine_map){ 0 };
@@ -55,7 +55,7 @@ struct fine_map fine_disk_read(struct drl_disk *log, uint64_t hash)
 uint64_t fine_disk_write(struct drl_disk *log, uint64_t *parts)
 {
 	const struct volconf *conf = log->conf;
-	_Alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
+	alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
 	uint32_t region = 0;
 
 	while (region < conf->regions &&

@@ -6,7 +6,6 @@
 #ifndef VX_VOLIO_DRL_FINE_MAP_H
 #define VX_VOLIO_DRL_FINE_MAP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* All zeroes: there is none. */

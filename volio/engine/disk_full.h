@@ -3,8 +3,6 @@
 #ifndef VX_VOLIO_DISK_FULL_H
 #define VX_VOLIO_DISK_FULL_H
 
-#include <stdbool.h>
-
 struct vio;
 
 /*

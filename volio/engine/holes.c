@@ -8,6 +8,7 @@
 #include <errno.h>
 #include <sys/param.h>
 
+#include "base/container.h"
 #include "base/mutant.h"
 #include "base/timeouts.h"
 #include "volio/engine/overdue.h"
@@ -41,12 +42,11 @@ static bool hole_has_timed_out(struct hole *hole)
 static void holes_poll_later(struct lane *lane);
 
 /* go() may add holes to the queue, but takes none off it. */
-static void holes_poll(struct ring_op *op, int result)
+static void holes_poll(struct ring_op *op, int)
 {
-	struct lane *lane = (struct lane *)((char *)op - offsetof(struct lane, holes_op));
+	struct lane *lane = container_of(op, struct lane, holes_op);
 	struct hole *next = NULL;
 
-	(void)result;
 	lane->polls_holes = false;
 	for (struct hole *hole = TAILQ_FIRST(&lane->holes); hole != NULL; hole = next) {
 		next = TAILQ_NEXT(hole, entry);

@@ -7,7 +7,6 @@
 #define VX_VOLIO_ENGINE_LEASE_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "volio/engine/lane.h"

@@ -19,7 +19,7 @@
 #define POOL_TICK_REGISTRATIONS 2 /* chunks */
 #define POOL_TICK_RELEASES 128	  /* requests */
 
-_Static_assert(VX_POOL_CHUNKS <= 32, "a set of chunks fits 32 bits");
+static_assert(VX_POOL_CHUNKS <= 32, "a set of chunks fits 32 bits");
 
 struct chunk {
 	struct io_request_list free;

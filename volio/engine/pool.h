@@ -16,7 +16,6 @@
 #define VX_VOLIO_POOL_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct io_request;
@@ -29,7 +28,8 @@ struct pool_budget {
 };
 
 /* Returns 0 or -ENOMEM. */
-int pool_create(struct pool_budget *budget, struct ring *ring, struct pool **out_pool);
+[[nodiscard]] int pool_create(struct pool_budget *budget, struct ring *ring,
+			      struct pool **out_pool);
 /* All requests must be back, and the ring is no longer used. Accepts NULL. */
 void pool_destroy(struct pool *pool);
 

@@ -11,7 +11,7 @@
 #include "base/mutant.h"
 #include "volio/engine/engine.h"
 
-_Static_assert(VOTE_BYTES / VX_BLOCK <= 32, "a bit set has the blocks of a vote");
+static_assert(VOTE_BYTES / VX_BLOCK <= 32, "a bit set has the blocks of a vote");
 
 static void vote_next_candidate(struct vote *vote);
 

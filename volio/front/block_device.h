@@ -112,7 +112,7 @@ void block_on_leave(void *ctx);
 void block_find_user(void *device, struct gather *gather);
 void block_cache(void *what, enum front_cache_step step, struct gather *gather);
 /* block_holder.c: finds this node's uses of shared volumes (V230). */
-void block_search_start(struct block_front *front);
+[[nodiscard]] int block_search_start(struct block_front *front);
 void block_search_stop(struct block_front *front);
 void block_search_stir(struct block_device *device); /* It was opened or closed. */
 void block_find_mounts(void *device, struct gather *gather);

@@ -360,11 +360,10 @@ void block_find_mounts(void *device, struct gather *gather)
 	search_begin(front);
 }
 
-static void search_on_mount_table(void *ctx, int revents)
+static void search_on_mount_table(void *ctx, int)
 {
 	struct block_front *front = ctx;
 
-	(void)revents;
 	front->search.needs_mounts = true;
 	search_begin(front);
 }
@@ -388,15 +387,24 @@ static void search_on_tick(void *ctx)
 	loop_timer_set(front->iod->loop, &front->search.timer, TICK_MS, search_on_tick, front);
 }
 
-void block_search_start(struct block_front *front)
+int block_search_start(struct block_front *front)
 {
 	front->search.mount_table = open(MOUNT_TABLE, O_RDONLY | O_CLOEXEC);
-	(void)loop_fd_add(front->iod->loop, front->search.mount_table, POLLPRI,
-			  search_on_mount_table, front);
+	if (front->search.mount_table < 0) {
+		return -errno;
+	}
+
+	const int rc = loop_fd_add(front->iod->loop, front->search.mount_table, POLLPRI,
+				   search_on_mount_table, front);
+
+	if (rc != 0) {
+		return rc;
+	}
 	for (unsigned int i = 0; i < front->iod->lanes; i++) { /* They end with the process. */
 		front->iod->lane[i]->mount_table = MAX(open(MOUNT_TABLE, O_RDONLY | O_CLOEXEC), 0);
 	}
 	search_on_tick(front);
+	return 0;
 }
 
 void block_search_stop(struct block_front *front)

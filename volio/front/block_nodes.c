@@ -99,9 +99,8 @@ static void nodes_cleanup(const char *anchor, const char *name)
 	node_remove(path, volume_facts_node_device(anchor));
 }
 
-static void anchor_cleanup(const char *anchor, const char *name)
+static void anchor_cleanup(const char *anchor, const char *)
 {
-	(void)name;
 	node_remove(anchor, volume_facts_node_device(anchor));
 }
 

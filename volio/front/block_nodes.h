@@ -27,7 +27,7 @@ struct block_nodes {
 
 /* Makes the nodes, or removes the public one if it is not wanted. Returns 0, or an error and its
  * reason. */
-int block_nodes_update(const struct block_nodes *nodes, char *out_reason);
+[[nodiscard]] int block_nodes_update(const struct block_nodes *nodes, char *out_reason);
 /* Removes all nodes, the anchor too. */
 void block_nodes_remove(const struct block_nodes *nodes);
 /* Removes the public nodes that a killed vxiod has left. */

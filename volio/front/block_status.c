@@ -12,8 +12,7 @@
 /* A client that wants one extent asks once for each, so a long look ahead would be wasted. */
 #define ONE_EXTENT_REGIONS 4096
 
-_Static_assert(UINT32_MAX / COW_REGION_BYTES + 2 <= VX_EXTENT_REGIONS_MAX,
-	       "a request is one query");
+static_assert(UINT32_MAX / COW_REGION_BYTES + 2 <= VX_EXTENT_REGIONS_MAX, "a request is one query");
 
 struct block_status {
 	struct block_status_query query;

@@ -33,9 +33,8 @@ void block_watcher_read(const struct block_watcher *watcher)
 	}
 }
 
-static void watcher_on_events(void *ctx, int revents)
+static void watcher_on_events(void *ctx, int)
 {
-	(void)revents;
 	block_watcher_read(ctx);
 }
 

@@ -7,7 +7,6 @@
 #ifndef VX_VOLIO_FRONT_BLOCK_UEVENT_H
 #define VX_VOLIO_FRONT_BLOCK_UEVENT_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "base/loop.h"
@@ -29,9 +28,9 @@ void block_watcher_stop(struct block_watcher *watcher);
 /* Reports the events that have happened, which the event loop does too. */
 void block_watcher_read(const struct block_watcher *watcher);
 /* Returns the number of the watch, or a negative one. The watch ends with the node. */
-int block_watcher_add(const struct block_watcher *watcher, const char *path);
+[[nodiscard]] int block_watcher_add(const struct block_watcher *watcher, const char *path);
 /* The same for the kernel's own node of the device, such as /dev/loop5. */
-int block_watcher_add_kernel_node(const struct block_watcher *watcher, dev_t device);
+[[nodiscard]] int block_watcher_add_kernel_node(const struct block_watcher *watcher, dev_t device);
 /* Fills out_path (PATH_MAX) with that node. Returns false if there is none. */
 bool block_kernel_node(dev_t device, char *out_path);
 

@@ -7,7 +7,6 @@
 #ifndef VX_VOLIO_BLOCK_USERS_H
 #define VX_VOLIO_BLOCK_USERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "volio/front/block_nodes.h"
@@ -24,6 +23,6 @@
 void block_users_probe(struct user *user, char (*anchor)[BLOCK_PATH_MAX], size_t count);
 
 /* Runs a function of block_cache.h in a helper, as vxiod never opens its devices. */
-int block_users_call(const char *anchor, enum loop_verb verb);
+[[nodiscard]] int block_users_call(const char *anchor, enum loop_verb verb);
 
 #endif

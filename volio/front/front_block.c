@@ -668,6 +668,8 @@ static struct front_driver block_describe_driver(const void *state)
 	return (struct front_driver){ front->driver->name, front->fallback, front->grows_in_use };
 }
 
+static void block_stop(void *state);
+
 static int block_start(struct iod *iod, void **out_front)
 {
 	struct block_front *front = calloc(1, sizeof(*front));
@@ -706,7 +708,12 @@ static int block_start(struct iod *iod, void **out_front)
 	LIST_INIT(&front->devices);
 	block_watcher_start(&front->watcher, iod->loop, block_on_event, front);
 	front->guard = (struct open_guard){ .loop = iod->loop, .opened = block_opens_on_open, .ctx = front };
-	block_search_start(front);
+	rc = block_search_start(front);
+	if (rc != 0) { /* V230: no mount would be noticed. */
+		log_err("volumes get no block devices: cannot watch the mount table: %s", vx_strerror(rc));
+		block_stop(front);
+		return rc;
+	}
 	*out_front = front;
 	return 0;
 }

@@ -363,7 +363,9 @@ static void nbd_client_watch(struct nbd_client *client, int events)
 	}
 	client->events = events;
 	loop_fd_del(loop, client->fd);
-	loop_fd_add(loop, client->fd, events, nbd_client_on_fd, client);
+	if (loop_fd_add(loop, client->fd, events, nbd_client_on_fd, client) != 0) {
+		log_warning("nbd: pid %d cannot be watched, and will time out", (int)client->pid);
+	}
 }
 
 static void nbd_client_on_fd(void *ctx, int revents)

@@ -3,7 +3,6 @@
 #ifndef VX_VOLIO_FRONTS_H
 #define VX_VOLIO_FRONTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 

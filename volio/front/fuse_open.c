@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "base/container.h"
 #include "base/log.h"
 #include "volio/front/block_users.h"
 #include "volio/front/fronts.h"
@@ -20,14 +21,12 @@ static void fuse_log_refusal(struct fuse_device *device, pid_t pid, const char *
 	device->refused_pid = pid;
 }
 
-static void fuse_opened(struct opening *opening, int error, const char *reason)
+static void fuse_opened(struct opening *opening, int error, const char *)
 {
-	struct fuse_ask *ask =
-		(struct fuse_ask *)((char *)opening - offsetof(struct fuse_ask, opening));
+	struct fuse_ask *ask = container_of(opening, struct fuse_ask, opening);
 	struct fuse_device *device = fuse_server_owner(ask->server);
 	struct opens *opens = &device->front->iod->opens;
 
-	(void)reason;
 	if (error == 0 && opening->look) { /* A full list is no reason for the monitor to fail. */
 		(void)opens_add(opens, NULL, ask->pid, opening->how, false, &opening->entry);
 	}
@@ -139,15 +138,13 @@ static struct open_entry *fuse_entry_of(const struct opens *opens, uint64_t hand
 }
 
 /* The probe's entry takes the place of the new one, because the kernel knows its handle. */
-static void fuse_counted(struct opening *opening, int error, const char *reason)
+static void fuse_counted(struct opening *opening, int error, const char *)
 {
-	struct fuse_ask *ask =
-		(struct fuse_ask *)((char *)opening - offsetof(struct fuse_ask, opening));
+	struct fuse_ask *ask = container_of(opening, struct fuse_ask, opening);
 	const struct fuse_device *device = fuse_server_owner(ask->server);
 	struct opens *opens = &device->front->iod->opens;
 	struct open_entry *probe = fuse_entry_of(opens, ask->handle);
 
-	(void)reason;
 	if (error == 0 && probe != NULL) {
 		probe->volume = opening->entry->volume;
 	}
@@ -196,7 +193,7 @@ static void fuse_on_refused(struct fuse_device *device, struct fuse_ask *ask)
 
 static void fuse_position_run(struct worker_job *job)
 {
-	struct fuse_ask *ask = (struct fuse_ask *)((char *)job - offsetof(struct fuse_ask, job));
+	struct fuse_ask *ask = container_of(job, struct fuse_ask, job);
 	const struct fuse_device *device = fuse_server_owner(ask->server);
 
 	if (file_position_of_writer(ask->pid, device->file_system) > ask->apparent_size) {
@@ -206,14 +203,14 @@ static void fuse_position_run(struct worker_job *job)
 
 static void fuse_position_done(struct worker_job *job)
 {
-	struct fuse_ask *ask = (struct fuse_ask *)((char *)job - offsetof(struct fuse_ask, job));
+	struct fuse_ask *ask = container_of(job, struct fuse_ask, job);
 
 	fuse_on_refused(fuse_server_owner(ask->server), ask);
 }
 
 void fuse_on_ask(struct mail *mail)
 {
-	struct fuse_ask *ask = (struct fuse_ask *)((char *)mail - offsetof(struct fuse_ask, mail));
+	struct fuse_ask *ask = container_of(mail, struct fuse_ask, mail);
 	struct fuse_device *device = fuse_server_owner(ask->server);
 
 	switch (ask->kind) {

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/container.h"
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/timeouts.h"
@@ -15,8 +16,7 @@
 #include "volio/os/mounts.h"
 
 #define FUSE_KILLED_QUEUE "killed"
-#define DEVICE_OF(member, pointer) \
-	((struct fuse_device *)((char *)(pointer) - offsetof(struct fuse_device, member)))
+#define DEVICE_OF(member, pointer) container_of(pointer, struct fuse_device, member)
 
 /* ---- V30: killed processes whose requests wait at the gate ---- */
 

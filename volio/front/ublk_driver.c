@@ -15,6 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/container.h"
 #include "base/errors.h"
 #include "base/log.h"
 #include "volio/front/device/block_driver.h"
@@ -29,8 +30,7 @@
 #define RETRY_FIRST_MS 50
 #define RETRY_LAST_MS 800
 
-#define DEVICE_OF(member, pointer) \
-	((struct ublk_device *)((char *)(pointer) - offsetof(struct ublk_device, member)))
+#define DEVICE_OF(member, pointer) container_of(pointer, struct ublk_device, member)
 
 enum ublk_state {
 	UBLK_ABSENT,

@@ -320,8 +320,8 @@ void coordinator_stop(struct instant *instant);
  * Starts the copy that a step needs, unless it is under way. Returns 0, -EAGAIN if the store takes
  * no more copies for now, or -EIO if the step will not succeed.
  */
-int coordinator_step(struct instant *instant, const struct cow_step *step, uint64_t volume,
-		     bool is_background);
+[[nodiscard]] int coordinator_step(struct instant *instant, const struct cow_step *step,
+				   uint64_t volume, bool is_background);
 /* Starts a copy to a shared slot that no write needs yet, unless it is under way. */
 void coordinator_copy_ahead(const struct cow_step *step);
 /* Fills the regions up to end without a read: it zeroes them, or only marks them as filled. */
@@ -356,7 +356,8 @@ void failure_on_write(struct store *store, uint64_t volume, int error);
 void failure_on_read(struct instant *instant, const struct cow_step *step, uint64_t volume,
 		     int error);
 /* A write to the volume needs a link that has failed. Returns -EAGAIN, or -EIO if it must fail. */
-int failure_on_step(struct instant *instant, const struct cow_step *step, uint64_t volume);
+[[nodiscard]] int failure_on_step(struct instant *instant, const struct cow_step *step,
+				  uint64_t volume);
 /* A source's disks do not answer. Returns true if the next node tries, in a new session. */
 bool failure_on_source_down(struct instant *instant, uint64_t volume, int error);
 /* V55: reads from the origin, because a node notices an outage only while a request waits. */

@@ -3,7 +3,6 @@
 #ifndef VX_VOLIO_CONTROL_H
 #define VX_VOLIO_CONTROL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "vxha.pb-c.h"
@@ -17,8 +16,8 @@ struct control_ops {
 	void (*message)(struct iod *iod, uint64_t asker, const Vx__Ipc *msg);
 };
 
-int control_create(struct loop *loop, const struct control_ops *control_ops, struct iod *iod,
-		   struct control **out_control);
+[[nodiscard]] int control_create(struct loop *loop, const struct control_ops *control_ops,
+				 struct iod *iod, struct control **out_control);
 void control_free(struct control *control);
 
 /* An asker is the number of a connection. A reply is dropped if that connection has closed. */

@@ -16,7 +16,7 @@
 #define AT_RESERVED 88
 #define AT_ENTRIES 96
 
-_Static_assert(AT_ENTRIES + CHECKSUM_BLOCK_UNITS * 8 <= VX_BLOCK, "the entries fit into a block");
+static_assert(AT_ENTRIES + CHECKSUM_BLOCK_UNITS * 8 <= VX_BLOCK, "the entries fit into a block");
 
 static void head_encode(uint8_t *bytes, const struct checksum_identity *identity, uint64_t index)
 {

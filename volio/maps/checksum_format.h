@@ -16,7 +16,6 @@
 #ifndef VX_VOLIO_MAPS_CHECKSUM_FORMAT_H
 #define VX_VOLIO_MAPS_CHECKSUM_FORMAT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/format/checksum_size.h"

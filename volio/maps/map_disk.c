@@ -54,7 +54,8 @@ static bool blocks_read(struct map_io *io, uint64_t offset, void *bytes, uint32_
 	return drl_disk_transfer(io->log, io->plex, offset, bytes, (size_t)count * VX_BLOCK, false);
 }
 
-static bool blocks_write(struct map_io *io, uint64_t offset, void *bytes, uint32_t count)
+[[nodiscard]] static bool blocks_write(struct map_io *io, uint64_t offset, void *bytes,
+				       uint32_t count)
 {
 	return drl_disk_transfer(io->log, io->plex, offset, bytes, (size_t)count * VX_BLOCK, true);
 }
@@ -293,8 +294,8 @@ static void block_update(struct map_io *io, uint8_t *bytes, const struct map_blo
 }
 
 /* Returns the number of blocks that it has written, or -EIO. It adds the segment in memory. */
-static int segment_save(struct map_io *io, uint32_t area, struct map_segment segment,
-			const struct map_batch *batch)
+[[nodiscard]] static int segment_save(struct map_io *io, uint32_t area, struct map_segment segment,
+				      const struct map_batch *batch)
 {
 	bool exists = map_directory_has(io->directory[area], segment.index);
 	uint32_t first = segment.first, end = segment.end;
@@ -326,7 +327,7 @@ static int segment_save(struct map_io *io, uint32_t area, struct map_segment seg
 	return (int)(end - first);
 }
 
-static int plex_save(struct map_io *io, uint32_t area, const struct map_batch *batch)
+[[nodiscard]] static int plex_save(struct map_io *io, uint32_t area, const struct map_batch *batch)
 {
 	uint32_t grains = volconf_grains(io->log->conf);
 	uint32_t last = howmany(MIN(batch->end, grains), MAP_BLOCK_GRAINS);

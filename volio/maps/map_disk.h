@@ -30,12 +30,12 @@ bool map_disk_has_changes(struct drl_disk *log, uint64_t since);
  * Makes a batch durable in an area of all log plexes. Only one node may write an area at a time.
  * Returns the number of blocks that one log plex got, or -EIO if any of them has failed.
  */
-int map_disk_save(struct drl_disk *log, uint32_t area, const struct map_batch *batch);
+[[nodiscard]] int map_disk_save(struct drl_disk *log, uint32_t area, const struct map_batch *batch);
 
 /*
  * V117: prepares the log plexes of a suspended volume that are new, or are to cover more space.
  * Unless from is NULL, they get the maps that it has. Returns 0 or -EIO.
  */
-int map_disk_format(struct drl_disk *log, struct drl_disk *from);
+[[nodiscard]] int map_disk_format(struct drl_disk *log, struct drl_disk *from);
 
 #endif

@@ -22,10 +22,10 @@
 #define AT_ROWS 1024
 #define CLASSES 3 /* written, touched, discarded */
 
-_Static_assert(AT_BODY + MAP_TABLE_ROWS * 16 <= AT_ROWS && AT_ROWS + MAP_BLOCK_GRAINS <= VX_BLOCK,
-	       "the table and the grains fit into a block");
-_Static_assert(MAP_TABLE_ROWS > CLASSES, "a table that is too long has two rows of one class");
-_Static_assert(2 * MAP_TABLE_ROWS + 4 <= UINT8_MAX, "the rows that one save adds have numbers");
+static_assert(AT_BODY + MAP_TABLE_ROWS * 16 <= AT_ROWS && AT_ROWS + MAP_BLOCK_GRAINS <= VX_BLOCK,
+	      "the table and the grains fit into a block");
+static_assert(MAP_TABLE_ROWS > CLASSES, "a table that is too long has two rows of one class");
+static_assert(2 * MAP_TABLE_ROWS + 4 <= UINT8_MAX, "the rows that one save adds have numbers");
 
 static void head_encode(uint8_t *bytes, const char *magic, const struct map_block_id *id,
 			uint32_t index)

@@ -22,7 +22,6 @@
 #ifndef VX_VOLIO_MAPS_MAP_FORMAT_H
 #define VX_VOLIO_MAPS_MAP_FORMAT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/format/map_size.h"

@@ -144,8 +144,8 @@ static void changed_read(struct changed *changed, const struct volconf *conf, ui
 	free(regions);
 }
 
-static int grains_save(struct drl_disk *log, const uint64_t *map, enum map_change change,
-		       uint64_t generation)
+[[nodiscard]] static int grains_save(struct drl_disk *log, const uint64_t *map,
+				     enum map_change change, uint64_t generation)
 {
 	uint32_t grains = volconf_grains(log->conf);
 	struct map_batch batch = { .generation = generation,

@@ -15,7 +15,7 @@ void map_read_regions(struct drl_disk *log, uint64_t *out_generation);
  * V112: saves one batch of the coarse bits that departed nodes have left with the recovery map.
  * Returns 1 if it has saved some, 0 if none is left, or -EIO.
  */
-int map_save_departed(struct drl_disk *log);
+[[nodiscard]] int map_save_departed(struct drl_disk *log);
 
 struct map_range {
 	uint64_t offset, end; /* bytes */
@@ -31,7 +31,8 @@ void map_ranges_add(struct map_ranges *ranges, uint64_t offset, uint64_t end);
  * V220: records a change of the present generation for each grain that the ranges touch. A log
  * without change maps gets their regions into its FastResync map. Returns 0 or -EIO.
  */
-int map_save_ranges(struct drl_disk *log, const struct map_ranges *ranges, enum map_change change);
+[[nodiscard]] int map_save_ranges(struct drl_disk *log, const struct map_ranges *ranges,
+				  enum map_change change);
 
 /* What returns with the plexes of a snapshot (V85). Both volumes are suspended on all nodes. */
 struct map_merge {
@@ -41,6 +42,7 @@ struct map_merge {
 };
 
 /* Either volume may lack change maps. out_regions: those that the snapshot has changed. */
-int map_merge(struct drl_disk *log, const struct map_merge *merge, uint32_t *out_regions);
+[[nodiscard]] int map_merge(struct drl_disk *log, const struct map_merge *merge,
+			    uint32_t *out_regions);
 
 #endif

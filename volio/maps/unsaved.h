@@ -9,7 +9,6 @@
 #ifndef VX_VOLIO_MAPS_UNSAVED_H
 #define VX_VOLIO_MAPS_UNSAVED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "volio/drl/drl.h"
@@ -32,7 +31,8 @@ struct map_batch {
 };
 
 /* What drl has marked or lists as changed counts as written. Returns 0 or -ENOMEM. */
-int unsaved_init(struct unsaved *unsaved, uint32_t region_grains, const struct drl *drl);
+[[nodiscard]] int unsaved_init(struct unsaved *unsaved, uint32_t region_grains,
+			       const struct drl *drl);
 void unsaved_free(struct unsaved *unsaved);
 
 /* The grains are in marked regions. MAP_TOUCHED leaves an earlier change of a grain as it is. */

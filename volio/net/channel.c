@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "base/container.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "volio/net/stream.h"
@@ -126,7 +127,7 @@ static void channel_fail_queued(struct channel *channel, bool keeps_doubts)
 
 static bool channel_next(struct stream *stream, struct stream_message *out_message)
 {
-	struct channel *channel = STREAM_OWNER(stream, struct channel);
+	struct channel *channel = container_of(stream, struct channel, stream);
 	struct record *record = STAILQ_FIRST(&channel->queued);
 	uint32_t cookie = 0;
 
@@ -163,7 +164,7 @@ static void channel_complete(struct channel *channel, uint32_t cookie, int error
 
 static int channel_on_header(struct stream *stream, const uint8_t *header)
 {
-	struct channel *channel = STREAM_OWNER(stream, struct channel);
+	struct channel *channel = container_of(stream, struct channel, stream);
 	uint64_t cookie = 0;
 	int error = 0;
 
@@ -185,14 +186,14 @@ static int channel_on_header(struct stream *stream, const uint8_t *header)
 
 static void channel_on_payload(struct stream *stream)
 {
-	struct channel *channel = STREAM_OWNER(stream, struct channel);
+	struct channel *channel = container_of(stream, struct channel, stream);
 
 	channel_complete(channel, channel->reading, 0);
 }
 
 static void channel_on_end(struct stream *stream, int error)
 {
-	struct channel *channel = STREAM_OWNER(stream, struct channel);
+	struct channel *channel = container_of(stream, struct channel, stream);
 	const bool abandons = channel->abandons;
 
 	channel->has_doubts = channel->was_busy = false;
@@ -217,8 +218,7 @@ static void channel_on_end(struct stream *stream, int error)
 
 static void channel_on_end_mail(struct mail *mail)
 {
-	const struct channel *channel =
-		(struct channel *)((char *)mail - offsetof(struct channel, end_mail));
+	const struct channel *channel = container_of(mail, struct channel, end_mail);
 
 	channel->ended(channel->ctx, channel->end_error, channel->has_doubts, channel->was_busy);
 }

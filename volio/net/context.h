@@ -55,7 +55,7 @@ const Vx__Peer *network_peer(const struct network *network, uint32_t nodeid);
 const Vx__Export *peer_export(const Vx__Peer *peer, const char *diskid);
 void network_send_cut(const struct network *network, const Vx__ChannelCut *cut);
 /* Sends the large message of a probe. Returns 0 or -errno. */
-int network_send_probe(struct handshake *handshake);
+[[nodiscard]] int network_send_probe(struct handshake *handshake);
 /* Returns true at most once a minute. A refused connection is tried again much more often. */
 bool network_may_log_refusal(struct network *network);
 void network_log_tls_failure(struct network *network, const struct handshake *handshake,

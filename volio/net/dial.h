@@ -33,7 +33,7 @@ void dial_init(struct dial *dial, struct network *network, void *ctx,
  * Connects to the host at that address, for the disk and the channel of dial->hello. Without a disk
  * it is a probe, which also exchanges large packets. Returns 0, or -errno without calling done().
  */
-int dial_start(struct dial *dial, uint32_t nodeid, const char *address);
+[[nodiscard]] int dial_start(struct dial *dial, uint32_t nodeid, const char *address);
 
 static inline bool dial_is_running(const struct dial *dial)
 {

@@ -8,8 +8,7 @@
 #include "base/timeouts.h"
 #include "volio/net/context.h"
 
-struct export
-{
+struct export {
 	struct worker_job job;
 	LIST_ENTRY(export) link;
 	struct network

@@ -21,7 +21,7 @@ void connection_close(struct connection *connection)
 
 /* ---- sending ---- */
 
-static int connection_flush(const struct connection *connection)
+[[nodiscard]] static int connection_flush(const struct connection *connection)
 {
 	const struct iovec output = tls_output(connection->tls);
 	const int error = output.iov_len > 0
@@ -126,9 +126,8 @@ static bool handshake_read(struct handshake *handshake)
 	return error != -EAGAIN;
 }
 
-static void handshake_on_readable(void *ctx, int revents)
+static void handshake_on_readable(void *ctx, int)
 {
-	(void)revents;
 	(void)handshake_read(ctx);
 }
 

@@ -32,12 +32,12 @@ struct handshake {
 };
 
 /* Sends at most TLS_RECORD_BYTES, without waiting. Returns 0 or -errno. */
-int handshake_send(struct handshake *handshake, const void *data, size_t length);
+[[nodiscard]] int handshake_send(struct handshake *handshake, const void *data, size_t length);
 void handshake_await(struct handshake *handshake, void *data, size_t length, handshake_done *done);
 /* Begins TLS, inside which all further messages go. Returns 0, or -ENOMEM without calling done().
  */
-int handshake_encrypt(struct handshake *handshake, bool is_server, const struct wire_key *key,
-		      handshake_done *done);
+[[nodiscard]] int handshake_encrypt(struct handshake *handshake, bool is_server,
+				    const struct wire_key *key, handshake_done *done);
 /* Ends the handshake, and returns its connection. */
 struct connection handshake_take(struct handshake *handshake);
 /* Ends the handshake, and closes its connection if it has one. */

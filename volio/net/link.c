@@ -189,12 +189,11 @@ static void link_on_ended(void *ctx, int error, bool has_doubts, bool was_busy)
 }
 
 /* V189 holds across the change, because the host treats it like any new connection. */
-void link_on_route(struct link *link, const void *ctx)
+void link_on_route(struct link *link, const void *)
 {
 	const struct connection_terms *terms = &link->dial.terms;
 	int error = 0;
 
-	(void)ctx;
 	if (link->state == LINK_ABSENT) {
 		return;
 	}
@@ -251,16 +250,14 @@ void link_set_host(struct link *link, const Vx__Peer *host)
 	}
 }
 
-void link_on_stop(struct link *link, const void *ctx)
+void link_on_stop(struct link *link, const void *)
 {
-	(void)ctx;
 	link_resolve_doubts(link);
 }
 
 /* R31: the host may keep the connection and yet not answer, as when its vxiod is paused. */
-void link_on_stop_timer(struct link *link, const void *ctx)
+void link_on_stop_timer(struct link *link, const void *)
 {
-	(void)ctx;
 	if (link->state == LINK_UP && !LIFE_MUTANT(R31_SILENT)) {
 		channel_order(link->channel, CHANNEL_ABANDON_IF_SILENT);
 	}

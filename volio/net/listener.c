@@ -41,12 +41,11 @@ static void listener_fail(struct listener *listener, int error)
 		       listeners_on_timer, network);
 }
 
-static void listener_on_readable(void *ctx, int revents)
+static void listener_on_readable(void *ctx, int)
 {
 	struct listener *listener = ctx;
 	int fd = 0;
 
-	(void)revents;
 	for (int i = 0; i < ACCEPTS_IN_A_TURN && (fd = socket_accept(listener->fd)) >= 0; i++) {
 		server_on_connection(listener->network, fd, listener == &listener->network->local);
 	}

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/container.h"
 #include "base/model/peers.h"
 #include "base/proto.h"
 #include "volio/net/context.h"
@@ -48,9 +49,7 @@ static void remote_submit(struct iodisk_remote *ops, struct ring *ring, struct r
 
 static void blocking_on_mail(struct mail *mail)
 {
-	struct blocking_transfer *call =
-		(struct blocking_transfer *)((char *)mail -
-					     offsetof(struct blocking_transfer, mail));
+	struct blocking_transfer *call = container_of(mail, struct blocking_transfer, mail);
 
 	channel_submit(call->channel, &call->op, &call->transfer);
 }

@@ -195,11 +195,10 @@ static bool path_is_preferred(const struct path *path)
 	return false;
 }
 
-static void path_on_probed(void *ctx, int error, enum wire_verdict verdict)
+static void path_on_probed(void *ctx, int error, enum wire_verdict)
 {
 	struct path *path = ctx;
 
-	(void)verdict;
 	handshake_cancel(&path->probe.handshake);
 	if (error != 0) {
 		path_note_error(path, error);

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <sys/mman.h>
 
+#include "base/container.h"
 #include "base/proto.h"
 #include "volio/config/disk_error.h"
 #include "volio/net/stream.h"
@@ -128,7 +129,7 @@ static void slot_start(struct slot *slot)
 
 static int session_on_header(struct stream *stream, const uint8_t *header)
 {
-	struct session *session = STREAM_OWNER(stream, struct session);
+	struct session *session = container_of(stream, struct session, stream);
 	struct slot *slot = STAILQ_FIRST(&session->free);
 
 	if (slot == NULL) {
@@ -150,12 +151,12 @@ static int session_on_header(struct stream *stream, const uint8_t *header)
 
 static void session_on_payload(struct stream *stream)
 {
-	slot_start(STREAM_OWNER(stream, struct session)->filling);
+	slot_start(container_of(stream, struct session, stream)->filling);
 }
 
 static bool session_next(struct stream *stream, struct stream_message *out_message)
 {
-	struct session *session = STREAM_OWNER(stream, struct session);
+	struct session *session = container_of(stream, struct session, stream);
 	struct slot *slot = STAILQ_FIRST(&session->replying);
 
 	if (slot == NULL) {
@@ -174,17 +175,16 @@ static bool session_next(struct stream *stream, struct stream_message *out_messa
 /* The slots that were used last come first, so a quiet session touches little memory. */
 static void session_on_sent(struct stream *stream)
 {
-	struct session *session = STREAM_OWNER(stream, struct session);
+	struct session *session = container_of(stream, struct session, stream);
 
 	STAILQ_CONCAT(&session->replied, &session->free);
 	STAILQ_CONCAT(&session->free, &session->replied);
 	stream_resume(stream);
 }
 
-static void session_on_end(struct stream *stream, int error)
+static void session_on_end(struct stream *stream, int)
 {
-	(void)error;
-	session_end_if_idle(STREAM_OWNER(stream, struct session));
+	session_end_if_idle(container_of(stream, struct session, stream));
 }
 
 /* ---- the calls of the main thread ---- */

@@ -6,10 +6,10 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/container.h"
 #include "base/ipc/sockets.h"
 
-#define STREAM_OF(member, pointer) \
-	((struct stream *)((char *)(pointer) - offsetof(struct stream, member)))
+#define STREAM_OF(member, pointer) container_of(pointer, struct stream, member)
 
 static void stream_end_if_idle(struct stream *stream)
 {

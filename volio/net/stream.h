@@ -11,8 +11,6 @@
 
 #define STREAM_BATCH 32
 #define STREAM_BUFFER_BYTES (UINT32_C(64) << 10)
-#define STREAM_OWNER(stream, type) ((type *)((char *)(stream) - offsetof(type, stream)))
-
 struct stream;
 
 struct stream_message {

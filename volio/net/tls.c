@@ -48,11 +48,10 @@ static ssize_t tls_pull(gnutls_transport_ptr_t ctx, void *data, size_t length)
 	return (ssize_t)length;
 }
 
-static int tls_has_input(gnutls_transport_ptr_t ctx, unsigned int wait_ms)
+static int tls_has_input(gnutls_transport_ptr_t ctx, unsigned int)
 {
 	const struct tls *tls = ctx;
 
-	(void)wait_ms;
 	return tls->input_begin < tls->input_end;
 }
 

@@ -31,14 +31,14 @@ void tls_sent(struct tls *tls, size_t length);
  * Returns 0 when it is complete, -EAGAIN if it needs input, -EKEYREJECTED, or -ENOPROTOOPT for any
  * other reason, such as a crypto policy. The output then tells the other end.
  */
-int tls_handshake(struct tls *tls);
+[[nodiscard]] int tls_handshake(struct tls *tls);
 /* Returns GnuTLS's words for the failure of the handshake, in static memory. */
 const char *tls_failure(const struct tls *tls);
 /* Returns the bytes that it has decrypted, -EAGAIN if it needs input, or -EBADMSG. */
-ssize_t tls_read(struct tls *tls, void *data, size_t length);
+[[nodiscard]] ssize_t tls_read(struct tls *tls, void *data, size_t length);
 /* Returns true if the output has room for one more record. */
 bool tls_can_write(const struct tls *tls);
 /* Adds a record of at most TLS_RECORD_BYTES to the output. Returns 0 or -EBADMSG. */
-int tls_write(struct tls *tls, const void *data, size_t length);
+[[nodiscard]] int tls_write(struct tls *tls, const void *data, size_t length);
 
 #endif

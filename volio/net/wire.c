@@ -22,7 +22,7 @@
 #define NBD_OLDSTYLE_MAGIC UINT64_C(0x00420281861253)
 #define NBD_ENOTSUP 95u
 
-_Static_assert(SERVER_PROOF_AT == 208, "the handshake has no padding");
+static_assert(SERVER_PROOF_AT == 208, "the handshake has no padding");
 
 /* ---- the handshake ---- */
 

@@ -20,7 +20,6 @@
 #ifndef VX_VOLIO_NET_WIRE_H
 #define VX_VOLIO_NET_WIRE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -66,7 +65,7 @@ static inline bool wire_hello_is_probe(const struct wire_hello *hello)
 	return hello->diskid[0] == '\0';
 }
 
-enum wire_verdict {
+enum wire_verdict : uint32_t {
 	WIRE_ACCEPTED, /* This one and the next also say that the channel's earlier I/O has ended.
 			*/
 	WIRE_NO_DISK,
@@ -74,30 +73,31 @@ enum wire_verdict {
 };
 
 /* The next three return 0, or -EACCES if GnuTLS refuses to compute. */
-int wire_key_derive(const uint8_t *corosync_key, size_t length, struct wire_key *out_key);
-int wire_hello_encode(struct wire_handshake *handshake, const struct wire_key *key,
-		      const uint8_t *nonce, const struct wire_hello *hello);
-int wire_verdict_encode(struct wire_handshake *handshake, const struct wire_key *key,
-			enum wire_verdict verdict);
+[[nodiscard]] int wire_key_derive(const uint8_t *corosync_key, size_t length,
+				  struct wire_key *out_key);
+[[nodiscard]] int wire_hello_encode(struct wire_handshake *handshake, const struct wire_key *key,
+				    const uint8_t *nonce, const struct wire_hello *hello);
+[[nodiscard]] int wire_verdict_encode(struct wire_handshake *handshake, const struct wire_key *key,
+				      enum wire_verdict verdict);
 void wire_greeting_encode(struct wire_handshake *handshake, const uint8_t *nonce, uint32_t flags);
 
 /* The next three return 0, -EPROTO, or -EKEYREJECTED for a wrong proof. */
-int wire_greeting_decode(const struct wire_handshake *handshake, uint32_t *out_flags);
-int wire_hello_decode(const struct wire_handshake *handshake, const struct wire_key *key,
-		      struct wire_hello *out_hello);
-int wire_verdict_decode(const struct wire_handshake *handshake, const struct wire_key *key,
-			enum wire_verdict *out_verdict);
+[[nodiscard]] int wire_greeting_decode(const struct wire_handshake *handshake, uint32_t *out_flags);
+[[nodiscard]] int wire_hello_decode(const struct wire_handshake *handshake,
+				    const struct wire_key *key, struct wire_hello *out_hello);
+[[nodiscard]] int wire_verdict_decode(const struct wire_handshake *handshake,
+				      const struct wire_key *key, enum wire_verdict *out_verdict);
 
 /* NBD's oldstyle handshake, with which libnbd begins a connection to this node's vxiod. */
 void wire_oldstyle_encode(uint64_t size_bytes, uint8_t *out_bytes);
 
 void wire_request_encode(const struct disk_transfer *transfer, uint64_t cookie, uint8_t *out_bytes);
 /* Returns 0, or -EPROTO for an unknown command or for more data than REMOTE_TRANSFER_BYTES. */
-int wire_request_decode(const uint8_t *bytes, struct disk_transfer *out_transfer,
-			uint64_t *out_cookie);
+[[nodiscard]] int wire_request_decode(const uint8_t *bytes, struct disk_transfer *out_transfer,
+				      uint64_t *out_cookie);
 /* error is 0 or -errno. The wire knows only -EIO, -ENOSPC and -EOPNOTSUPP. */
 void wire_reply_encode(int error, uint64_t cookie, uint8_t *out_bytes);
 /* Returns 0 or -EPROTO. */
-int wire_reply_decode(const uint8_t *bytes, int *out_error, uint64_t *out_cookie);
+[[nodiscard]] int wire_reply_decode(const uint8_t *bytes, int *out_error, uint64_t *out_cookie);
 
 #endif

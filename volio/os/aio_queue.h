@@ -6,8 +6,6 @@
 #ifndef VX_VOLIO_OS_AIO_QUEUE_H
 #define VX_VOLIO_OS_AIO_QUEUE_H
 
-#include <stdbool.h>
-
 #include "volio/os/ring_call.h"
 
 #define AIO_QUEUE_JOBS_MAX 512 /* They count against fs.aio-max-nr. */
@@ -18,7 +16,7 @@ struct aio_queue;
 typedef void aio_done_fn(void *job, int result);
 
 /* The kernel writes to event_fd when a transfer has ended. Returns 0 or -errno. */
-int aio_queue_create(int event_fd, aio_done_fn *done, struct aio_queue **out_queue);
+[[nodiscard]] int aio_queue_create(int event_fd, aio_done_fn *done, struct aio_queue **out_queue);
 /* Waits for the transfers that were submitted. Accepts NULL. */
 void aio_queue_destroy(struct aio_queue *queue);
 /*

@@ -13,8 +13,6 @@
 #ifndef VX_VOLIO_OS_FS_FREEZE_H
 #define VX_VOLIO_OS_FS_FREEZE_H
 
-#include <stdbool.h>
-
 #include "base/limits.h"
 
 /* The helper is vxiod with one of these arguments, followed by MAJOR:MINOR. */
@@ -31,7 +29,7 @@ struct fs_freeze_reply {
 
 /* Returns true if the arguments of main() are those of a helper. */
 bool fs_freeze_is_helper(int argc, char **argv);
-int fs_freeze_main(char **argv);
+[[nodiscard]] int fs_freeze_main(char **argv);
 
 /* Thaws what killed helpers have left frozen. It blocks, and is for use while no vxiod serves. */
 void fs_freeze_cleanup(void);

@@ -11,9 +11,9 @@
 #define VX_VOLIO_IO_LOCK_H
 
 /* Locks the open file description of fd until its last reference goes. Returns 0 or -errno. */
-int io_lock_take(int fd);
+[[nodiscard]] int io_lock_take(int fd);
 
 /* Returns 1 if a vxiod of this node, alive or dead, holds a lock; 0 if none does; or -errno. */
-int io_lock_any_held(void);
+[[nodiscard]] int io_lock_any_held(void);
 
 #endif

@@ -7,14 +7,13 @@
 #ifndef VX_VOLIO_OS_IO_POOL_H
 #define VX_VOLIO_OS_IO_POOL_H
 
-#include <stdbool.h>
-
 #define IO_POOL_JOBS_MAX 4096 /* that were added and have not returned */
 
 struct io_pool;
 
 /* A thread of the pool calls run() for each job. Returns 0 or -errno. */
-int io_pool_create(void (*run)(void *ctx, void *job), void *ctx, struct io_pool **out_pool);
+[[nodiscard]] int io_pool_create(void (*run)(void *ctx, void *job), void *ctx,
+				 struct io_pool **out_pool);
 /* Waits for the jobs that were added. Accepts NULL. */
 void io_pool_destroy(struct io_pool *pool);
 /* Only one thread may add jobs. It calls io_pool_wake() after the last of a batch. */

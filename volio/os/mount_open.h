@@ -9,6 +9,6 @@
  * Returns a descriptor of one of its mount points. -ENOENT: no process has it mounted. -EACCES: it
  * is mounted, but each mount point is covered or inaccessible. The call may block.
  */
-int mount_open(dev_t device);
+[[nodiscard]] int mount_open(dev_t device);
 
 #endif

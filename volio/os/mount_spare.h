@@ -8,9 +8,9 @@
 #define VX_VOLIO_MOUNT_SPARE_H
 
 /* Returns a descriptor that holds a copy of the mount at path, or -errno. */
-int mount_spare_make(const char *path);
+[[nodiscard]] int mount_spare_make(const char *path);
 
 /* Mounts the spare at path and replaces *spare with a new one, or -errno. Returns 0 or -errno. */
-int mount_spare_attach(int *spare, const char *path);
+[[nodiscard]] int mount_spare_attach(int *spare, const char *path);
 
 #endif

@@ -44,12 +44,11 @@ void open_guard_stop(struct open_guard *guard)
 	}
 }
 
-static void guard_on_message(void *ctx, int revents)
+static void guard_on_message(void *ctx, int)
 {
 	struct open_guard *guard = ctx;
 	struct guard_message message;
 
-	(void)revents;
 	if (recv(guard->socket, &message, sizeof(message), 0) != sizeof(message)) {
 		log_warning("the helper %s has ended", OPEN_HELPER_NAME);
 		(void)waitpid(guard->pid, NULL, 0);

@@ -29,6 +29,6 @@ void open_guard_allow(struct open_guard *guard, int ticket);
 void open_guard_stop(struct open_guard *guard);
 
 /* The main() of the helper, whose argv[0] is OPEN_HELPER_NAME. */
-int open_guard_main(void);
+[[nodiscard]] int open_guard_main(void);
 
 #endif

@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
-#include <stdbool.h>
 #include <sys/socket.h>
 #include <sys/uio.h>
 #include <unistd.h>
@@ -50,7 +49,7 @@ static size_t message_rest(const struct msghdr *message, size_t skip, struct iov
 	return count;
 }
 
-static int call_send(struct ring_call *call)
+[[nodiscard]] static int call_send(struct ring_call *call)
 {
 	struct iovec vector[SEND_PIECES_MAX];
 	struct msghdr rest = { .msg_iov = vector };

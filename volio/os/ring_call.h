@@ -31,6 +31,6 @@ struct ring_call {
 
 /* Returns what io_uring would complete the operation with. After -EAGAIN, a further call goes on
  * where this one has stopped. */
-int ring_call_run(struct ring_call *call);
+[[nodiscard]] int ring_call_run(struct ring_call *call);
 
 #endif

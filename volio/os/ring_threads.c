@@ -23,6 +23,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/container.h"
 #include "base/limits.h"
 #include "base/loop.h"
 #include "volio/os/aio_queue.h"
@@ -150,7 +151,7 @@ static void disk_start_transfers(struct thread_ring *ring, struct file *disk)
 
 static void disk_on_returned(struct mail *mail)
 {
-	struct entry *entry = (struct entry *)((char *)mail - offsetof(struct entry, mail));
+	struct entry *entry = container_of(mail, struct entry, mail);
 	struct file *disk = file_of(entry->ring, entry->call.fd);
 
 	disk->running--;
@@ -353,12 +354,11 @@ static int threads_collect(struct thread_ring *ring)
 	return 0;
 }
 
-static int threads_wait(struct ring *base, bool look)
+static int threads_wait(struct ring *base, bool)
 {
 	struct thread_ring *ring = (struct thread_ring *)base;
 	int rc = 0;
 
-	(void)look;
 	threads_submit(base);
 	do {
 		rc = threads_collect(ring);
@@ -539,11 +539,10 @@ static int threads_open(struct thread_ring *ring)
 	return io_pool_create(disk_run, &ring->returned, &ring->pool);
 }
 
-static int threads_create(unsigned int entries, struct ring **out_ring)
+static int threads_create(unsigned int, struct ring **out_ring)
 {
 	struct thread_ring *ring = calloc(1, sizeof(*ring));
 
-	(void)entries;
 	if (ring == NULL) {
 		return -ENOMEM;
 	}

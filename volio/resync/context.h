@@ -18,7 +18,7 @@ struct resyncs {
 	uint64_t reached_ms; /* when this node last reported a resume point */
 };
 
-int notes_create(struct notes **out_notes);
+[[nodiscard]] int notes_create(struct notes **out_notes);
 void notes_free(struct notes *notes);
 /* Records an out-of-sync report (V12) about a volume that is not loaded here. */
 void notes_differs(struct notes *notes, const char *dgid, uint64_t rid);

@@ -6,7 +6,6 @@
 #ifndef VX_VOLIO_RESYNC_GRAIN_SCAN_H
 #define VX_VOLIO_RESYNC_GRAIN_SCAN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "volio/config/volconf.h"

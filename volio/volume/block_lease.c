@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/container.h"
 #include "base/id.h"
 #include "base/log.h"
 #include "base/mutant.h"
@@ -192,9 +193,8 @@ void block_lease_passed(struct volume *volume)
 
 /* ---- asking ---- */
 
-static void lease_on_answered(struct lane_call *call)
+static void lease_on_answered(struct lane_call *)
 {
-	(void)call;
 }
 
 static void lease_answer(struct volume *volume, int error)
@@ -352,7 +352,7 @@ static void lease_ask_begin(struct volume *volume)
 /* The I/O thread posts this mail only without the lease. During a yield, its end answers. */
 static void lease_on_wanted(struct mail *mail)
 {
-	const struct vio *vio = (struct vio *)((char *)mail - offsetof(struct vio, lease.wanted));
+	const struct vio *vio = container_of(mail, struct vio, lease.wanted);
 	struct volume *volume = vio->owner;
 	struct block_lease *lease = &volume->lease;
 

@@ -17,7 +17,6 @@
 #ifndef VX_VOLIO_VOLUME_BLOCK_LEASE_H
 #define VX_VOLIO_VOLUME_BLOCK_LEASE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

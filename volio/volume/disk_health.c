@@ -43,7 +43,7 @@ void disk_health_report_loss(struct iod *iod, const struct iodisk *disk)
 static void probe_run(struct worker_job *job)
 {
 	struct probe *probe = (struct probe *)job;
-	_Alignas(VX_BLOCK) uint8_t label[VX_BLOCK];
+	alignas(VX_BLOCK) uint8_t label[VX_BLOCK];
 
 	probe->has_answered =
 		disk_pread(probe->disk, probe->disk->fd, label, VX_BLOCK, 0) == VX_BLOCK;

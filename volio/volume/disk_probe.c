@@ -28,7 +28,7 @@ static void log_waits_check(void *ctx);
 static void probe_run(struct worker_job *job)
 {
 	struct iodisk *disk = ((struct probe *)job)->disk;
-	_Alignas(VX_BLOCK) uint8_t label[VX_BLOCK];
+	alignas(VX_BLOCK) uint8_t label[VX_BLOCK];
 
 	disk_clock_begin_probe(&disk->clock, clock_ms());
 

@@ -6,7 +6,6 @@
 #ifndef VX_VOLIO_VOLUME_DISK_PROBE_H
 #define VX_VOLIO_VOLUME_DISK_PROBE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/queue.h>
 

@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "base/container.h"
 #include "base/log.h"
 #include "base/mutant.h"
 #include "volio/link/cluster.h"
@@ -155,8 +156,7 @@ static void flushes_on_searched(struct gather *gather)
 
 static void flushes_on_wait(struct mail *mail)
 {
-	const struct vio *vio =
-		(struct vio *)((char *)mail - offsetof(struct vio, lease.flush_waits));
+	const struct vio *vio = container_of(mail, struct vio, lease.flush_waits);
 	struct volume *volume = vio->owner;
 	struct holder *holder = &volume->holder;
 
@@ -361,11 +361,10 @@ void holders_on_loss(struct iod *iod, uint32_t nodeid)
 	each_shared(iod, holder_on_loss, &nodeid);
 }
 
-static void holder_on_resume(struct volume *volume, void *ctx)
+static void holder_on_resume(struct volume *volume, void *)
 {
 	struct holder *holder = &volume->holder;
 
-	(void)ctx;
 	if (holder->kind != VX__USE_KIND__USE_NONE && holder->nodeid == NODE_LOST) {
 		holder_set(volume, 0, VX__USE_KIND__USE_NONE);
 	}

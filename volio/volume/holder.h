@@ -12,7 +12,6 @@
 #ifndef VX_VOLIO_VOLUME_HOLDER_H
 #define VX_VOLIO_VOLUME_HOLDER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/gather.h"

@@ -8,7 +8,6 @@
 #ifndef VX_VOLIO_VOLUME_LATE_WRITE_H
 #define VX_VOLIO_VOLUME_LATE_WRITE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/queue.h>
 

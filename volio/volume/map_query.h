@@ -24,6 +24,6 @@ struct map_query {
 };
 
 /* Returns 0 if done() will be called, -ENOENT if the volume has no maps, or -EAGAIN. */
-int map_query_submit(struct volume *volume, const struct map_query *query);
+[[nodiscard]] int map_query_submit(struct volume *volume, const struct map_query *query);
 
 #endif

@@ -6,7 +6,6 @@
 #ifndef VX_VOLIO_VOLUME_PERMISSIONS_H
 #define VX_VOLIO_VOLUME_PERMISSIONS_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include "base/loop.h"

@@ -122,7 +122,7 @@ static void save_on_forgotten(struct lane_call *call)
 	save_put(save);
 }
 
-static int save_run(struct map_job *job)
+[[nodiscard]] static int save_run(struct map_job *job)
 {
 	const struct save *save = (struct save *)job;
 

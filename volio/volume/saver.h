@@ -6,7 +6,6 @@
 #ifndef VX_VOLIO_VOLUME_SAVER_H
 #define VX_VOLIO_VOLUME_SAVER_H
 
-#include <stdbool.h>
 #include <sys/queue.h>
 
 #include "base/gather.h"

@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_API_FAILING_REASON_H
 #define VX_VXCONFIGD_API_FAILING_REASON_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 const char *failing_reason_word(Vx__FailingReason reason);

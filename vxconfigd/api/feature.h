@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_API_FEATURE_H
 #define VX_VXCONFIGD_API_FEATURE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/limits.h"
@@ -31,7 +30,7 @@ bool protocol_has(uint32_t protocol, enum feature feature);
  * Returns 0 if the protocol has the feature, and else the error of the refusal that it adds to the
  * reply. The subject is the disk group.
  */
-int feature_check(enum feature feature, uint32_t protocol, const char *tool, const char *subject,
-		  Vx__Reply *reply);
+[[nodiscard]] int feature_check(enum feature feature, uint32_t protocol, const char *tool,
+				const char *subject, Vx__Reply *reply);
 
 #endif

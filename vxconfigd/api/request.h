@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_API_REQUEST_H
 #define VX_VXCONFIGD_API_REQUEST_H
 
-#include <stdbool.h>
-
 #include "vxconfigd/api/verb.h"
 
 #define CONFIGD_NAME "vxconfigd"

@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_API_VERB_H
 #define VX_VXCONFIGD_API_VERB_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "vxconfigd/api/feature.h"

@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_DESCRIBE_ATTRIBUTE_H
 #define VX_VXCONFIGD_DESCRIBE_ATTRIBUTE_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "vxha.pb-c.h"

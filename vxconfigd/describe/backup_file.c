@@ -137,7 +137,7 @@ static int directory_open(const char *path)
 	return fd >= 0 ? fd : -errno;
 }
 
-static int temporary_write(int directory, const char *text, size_t length)
+[[nodiscard]] static int temporary_write(int directory, const char *text, size_t length)
 {
 	struct statvfs space;
 	int error = 0;
@@ -246,7 +246,7 @@ static void directory_prune(const char *directory, size_t keep)
 	struct backup_files files;
 	size_t count[2] = { 0, 0 };
 
-	backup_files_list(directory, &files);
+	(void)backup_files_list(directory, &files); /* The next backup prunes again. */
 	for (size_t i = 0; i < files.count; i++) {
 		if (++count[files.file[i].before_removal] > keep) {
 			unlink(files.file[i].path);

@@ -9,7 +9,6 @@
 #define VX_VXCONFIGD_DESCRIBE_BACKUP_FILE_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -33,19 +32,20 @@ void backup_path(const char *directory, const Vx__Config *config, bool before_re
 		 char *out_path);
 
 /* Lists the backups in a group's directory. Returns 0, or -errno and an empty list. */
-int backup_files_list(const char *directory, struct backup_files *out_files);
+[[nodiscard]] int backup_files_list(const char *directory, struct backup_files *out_files);
 void backup_files_free(struct backup_files *files);
 
 /*
  * Writes the file whole or not at all, and makes the two directories above it. It leaves
  * VX_BACKUP_RESERVE bytes of the file system free. Returns 0 or -errno.
  */
-int backup_file_write(const char *path, const char *text, size_t length);
+[[nodiscard]] int backup_file_write(const char *path, const char *text, size_t length);
 /* The same for a configuration. Of head it uses what description_write_backup() does. */
-int backup_file_save(const char *path, const Vx__Config *config, const Vx__Description *head,
-		     const struct description_style *style);
+[[nodiscard]] int backup_file_save(const char *path, const Vx__Config *config,
+				   const Vx__Description *head,
+				   const struct description_style *style);
 /* Reads at most limit bytes. The caller frees *out_text, which ends with a NUL. 0 or -errno. */
-int backup_file_read(int fd, size_t limit, char **out_text, size_t *out_length);
+[[nodiscard]] int backup_file_read(int fd, size_t limit, char **out_text, size_t *out_length);
 
 /* Removes a group's oldest backups beyond VX_BACKUPS_MAX of either kind. */
 void backup_prune_files(const char *directory);

@@ -14,7 +14,6 @@
 #ifndef VX_VXCONFIGD_DESCRIBE_DESCRIPTION_H
 #define VX_VXCONFIGD_DESCRIBE_DESCRIPTION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 
@@ -48,14 +47,14 @@ void description_write_backup(const Vx__Config *config, const Vx__Description *h
  * Reads length bytes of text. The caller frees *out_description with proto_free(). Returns 0, or
  * -VX_E_SYNTAX with "line N: cause" in out_reason (VX_REASON_MAX).
  */
-int description_parse(const char *text, size_t length, Vx__Description **out_description,
-		      char *out_reason);
+[[nodiscard]] int description_parse(const char *text, size_t length,
+				    Vx__Description **out_description, char *out_reason);
 /* The same for one record on a command line: TYPE NAME [ATTRIBUTE=VALUE ...]. */
-int description_parse_words(char *const *word, size_t count, Vx__Description **out_description,
-			    char *out_reason);
+[[nodiscard]] int description_parse_words(char *const *word, size_t count,
+					  Vx__Description **out_description, char *out_reason);
 /* Reads only the group's record at the start of a backup, of which text may be the first part. */
-int description_parse_head(const char *text, size_t length, Vx__Description **out_description,
-			   char *out_reason);
+[[nodiscard]] int description_parse_head(const char *text, size_t length,
+					 Vx__Description **out_description, char *out_reason);
 
 const char *described_name(const Vx__Described *item);
 

@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_DESCRIBE_DESCRIPTION_INDEX_H
 #define VX_VXCONFIGD_DESCRIBE_DESCRIPTION_INDEX_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "vxha.pb-c.h"

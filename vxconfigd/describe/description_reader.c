@@ -89,8 +89,7 @@ static int reader_new_item(struct description_reader *reader, const char *type, 
 	}
 	if (count >= VX_DESCRIPTION_RECORDS_MAX ||
 	    reader->member_count >= VX_DESCRIPTION_RECORDS_MAX) {
-		reader_fail(reader, "more than %d records", VX_DESCRIPTION_RECORDS_MAX);
-		return -VX_E_SYNTAX;
+		return reader_fail(reader, "more than %d records", VX_DESCRIPTION_RECORDS_MAX);
 	}
 	item = PROTO_NEW(vx__described, Vx__Described);
 	item->line = reader->line;

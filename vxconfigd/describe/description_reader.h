@@ -6,7 +6,6 @@
 #ifndef VX_VXCONFIGD_DESCRIBE_DESCRIPTION_READER_H
 #define VX_VXCONFIGD_DESCRIBE_DESCRIPTION_READER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "vxha.pb-c.h"
@@ -24,17 +23,19 @@ struct description_reader {
 	size_t member_count;
 };
 
-int reader_fail(struct description_reader *reader, const char *format, ...)
+[[nodiscard]] int reader_fail(struct description_reader *reader, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
 /* Returns true for the word that begins a record: dg, dm, vol, plex or sd. */
 bool reader_is_type(const char *word);
-int reader_begin(struct description_reader *reader, const char *type, const char *name);
+[[nodiscard]] int reader_begin(struct description_reader *reader, const char *type,
+			       const char *name);
 /* The reader may overwrite the value. */
-int reader_attribute(struct description_reader *reader, const char *key, char *value);
+[[nodiscard]] int reader_attribute(struct description_reader *reader, const char *key, char *value);
 /* Takes a word without a key, which only a subdisk has: DISK,OFFSET,LENGTH. */
-int reader_word(struct description_reader *reader, char *word);
+[[nodiscard]] int reader_word(struct description_reader *reader, char *word);
 /* Ends the reading in any case. Unless there is an error, it hands the description over. */
-int reader_end(struct description_reader *reader, int error, Vx__Description **out_description);
+[[nodiscard]] int reader_end(struct description_reader *reader, int error,
+			     Vx__Description **out_description);
 
 #endif

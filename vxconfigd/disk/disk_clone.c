@@ -32,7 +32,8 @@ struct clone_job {
 };
 
 /* Reading the copy also proves that the device still has the old label. */
-static int clone_write_checkpoint(struct clone_job *job, struct disk_io *io, uint32_t *out_slot)
+[[nodiscard]] static int clone_write_checkpoint(struct clone_job *job, struct disk_io *io,
+						uint32_t *out_slot)
 {
 	const struct copy_reader reader = { disk_io_read_blocks, io };
 	struct copy_image *image = NULL;

@@ -19,12 +19,12 @@ struct disk_content {
 };
 
 /* Returns 0, or -errno if the disk cannot be examined. */
-int disk_content_find(struct disk_io *io, struct disk_content *out_content);
+[[nodiscard]] int disk_content_find(struct disk_io *io, struct disk_content *out_content);
 
 /*
  * Erases every signature that libblkid finds, as wipefs does, wherever it is. The caller has opened
  * the disk for writing. Returns 0 or -errno.
  */
-int disk_content_wipe(struct disk_io *io);
+[[nodiscard]] int disk_content_wipe(struct disk_io *io);
 
 #endif

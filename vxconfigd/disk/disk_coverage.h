@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_DISK_COVERAGE_H
 #define VX_VXCONFIGD_DISK_COVERAGE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/loop.h"

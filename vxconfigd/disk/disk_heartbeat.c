@@ -73,7 +73,8 @@ bool disk_heartbeat_is_busy(const struct disk_heartbeat *writer)
 }
 
 /* If a write cache lost the heartbeat, a healthy disk would look as if it had been rolled back. */
-static int write_durably(struct disk_io *io, uint8_t *pair, size_t first, size_t count)
+[[nodiscard]] static int write_durably(struct disk_io *io, uint8_t *pair, size_t first,
+				       size_t count)
 {
 	if (io->remote != NULL) { /* The data link is at fault, unless a read still succeeds. */
 		const int error =
@@ -94,7 +95,7 @@ static int write_durably(struct disk_io *io, uint8_t *pair, size_t first, size_t
 	return (size_t)written == data.iov_len ? 0 : -EIO;
 }
 
-static int beat_write(struct disk_heartbeat *writer, uint8_t *blocks)
+[[nodiscard]] static int beat_write(struct disk_heartbeat *writer, uint8_t *blocks)
 {
 	uint8_t *pair = blocks + (size_t)HEARTBEAT_BLOCK * VX_BLOCK;
 	char reason[VX_REASON_MAX];

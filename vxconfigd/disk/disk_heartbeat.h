@@ -8,8 +8,6 @@
 #ifndef VX_VXCONFIGD_DISK_HEARTBEAT_H
 #define VX_VXCONFIGD_DISK_HEARTBEAT_H
 
-#include <stdbool.h>
-
 #include "vxconfigd/disk/disk.h"
 
 struct disk_heartbeat;

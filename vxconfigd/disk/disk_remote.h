@@ -9,13 +9,14 @@
 #include "vxconfigd/disk/disk_io.h"
 
 /* Each returns 0 or -errno. This one fills in remote, len, sector_bytes and udid. */
-int disk_remote_open(const char *path, struct disk_io *io);
-int disk_remote_read(const struct disk_io *io, uint64_t offset, size_t length, uint8_t *out);
+[[nodiscard]] int disk_remote_open(const char *path, struct disk_io *io);
+[[nodiscard]] int disk_remote_read(const struct disk_io *io, uint64_t offset, size_t length,
+				   uint8_t *out);
 /* The write is durable. */
-int disk_remote_write(const struct disk_io *io, uint64_t offset, size_t length,
-		      const uint8_t *data);
-int disk_remote_punch(const struct disk_io *io, uint64_t offset, size_t length);
-int disk_remote_flush(const struct disk_io *io);
+[[nodiscard]] int disk_remote_write(const struct disk_io *io, uint64_t offset, size_t length,
+				    const uint8_t *data);
+[[nodiscard]] int disk_remote_punch(const struct disk_io *io, uint64_t offset, size_t length);
+[[nodiscard]] int disk_remote_flush(const struct disk_io *io);
 void disk_remote_close(const struct disk_io *io);
 
 #endif

@@ -32,7 +32,7 @@ static int sense_key(const uint8_t *sense, size_t length)
 }
 
 /* Returns the length of the reply; -EOPNOTSUPP; -EAGAIN after a unit attention; or -EIO. */
-static ssize_t command_send(int fd, uint8_t action, void *reply)
+[[nodiscard]] static ssize_t command_send(int fd, uint8_t action, void *reply)
 {
 	uint8_t command[10] = { [0] = PERSISTENT_RESERVE_IN, [1] = action, [7] = REPLY_SIZE >> 8 };
 	uint8_t sense[32] = { 0 };

@@ -6,7 +6,6 @@
 #ifndef VX_VXCONFIGD_DISK_RESERVATION_H
 #define VX_VXCONFIGD_DISK_RESERVATION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

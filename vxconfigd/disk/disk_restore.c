@@ -168,7 +168,7 @@ static int restore_check(struct restore_job *job, struct disk_io *io)
 	return 0;
 }
 
-static int restore_write(struct restore_job *job, struct disk_io *io, uint8_t *blocks)
+[[nodiscard]] static int restore_write(struct restore_job *job, struct disk_io *io, uint8_t *blocks)
 {
 	struct disk_label_turn turn;
 	struct disk_label found;

@@ -33,7 +33,8 @@ const char *disk_last_id_on(const struct disk_set *set, const char *udid);
 bool disk_lacks_label(const struct disk *device);
 
 /* Fills in all of a label that the records determine. Returns 0 or -VX_E_INVAL. Pure. */
-int disk_label_of_record(const Vx__Dg *dg, const Vx__Dm *dm, struct disk_label *out_label);
+[[nodiscard]] int disk_label_of_record(const Vx__Dg *dg, const Vx__Dm *dm,
+				       struct disk_label *out_label);
 
 struct disk_restore {
 	const struct disk *device;

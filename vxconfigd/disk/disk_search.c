@@ -33,7 +33,7 @@ struct search {
 	struct disk_content content;
 	uint64_t length_sectors;
 	size_t count;
-	struct search_piece piece[];
+	struct search_piece piece[] __attribute__((counted_by(count)));
 };
 
 static int piece_copy(const struct disk_piece *place, struct disk_io *io, uint8_t *buffer,

@@ -100,9 +100,8 @@ bool disk_stack_is_own(const char *path)
 	return stack_path_is_own(path, &search);
 }
 
-static bool stack_is_multipath(void *ctx, const char *dir)
+static bool stack_is_multipath(void *, const char *dir)
 {
-	(void)ctx;
 	return sysfs_is_multipath(dir);
 }
 

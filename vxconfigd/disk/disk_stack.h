@@ -7,8 +7,6 @@
 #ifndef VX_VXCONFIGD_DISK_STACK_H
 #define VX_VXCONFIGD_DISK_STACK_H
 
-#include <stdbool.h>
-
 /*
  * Returns true if path (with links resolved) is a volume of this node, or lies on one. A read of it
  * would wait whenever the volume is suspended.

@@ -8,7 +8,6 @@
 #ifndef VX_VXCONFIGD_FORMAT_HEARTBEAT_H
 #define VX_VXCONFIGD_FORMAT_HEARTBEAT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #ifndef VX_VXCONFIGD_FORMAT_HISTORY_H
 #define VX_VXCONFIGD_FORMAT_HISTORY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -11,7 +11,7 @@ struct salvaged_ids {
 };
 
 /* Blocks that name different disks prove nothing. Returns 0, or the reader's error. */
-int salvage_ids(const struct copy_reader *reader, struct salvaged_ids *out_ids);
+[[nodiscard]] int salvage_ids(const struct copy_reader *reader, struct salvaged_ids *out_ids);
 
 /* Returns the newest whole checkpoint that has a record of the disk, or NULL. */
 Vx__Checkpoint *salvage_checkpoint(const struct copy_reader *reader, const char *diskid);

@@ -9,7 +9,7 @@
 #include "vxconfigd/group/configd.h"
 
 /* Returns 0 or -errno. */
-int backups_start(struct configd *configd);
+[[nodiscard]] int backups_start(struct configd *configd);
 /* After the event loop has ended: waits at most VX_BACKUP_EXIT_MS for the last files. */
 void backups_finish(struct configd *configd);
 
@@ -22,7 +22,7 @@ void backups_note_removal(struct group *group);
  * Calls done once all changes so far have been written; with rewrite, the current version of every
  * group too. Returns false, and never calls done, if too many callers wait already.
  */
-bool backups_flush(struct configd *configd, bool rewrite,
-		   void (*done)(void *ctx, int error, const char *reason), void *ctx);
+[[nodiscard]] bool backups_flush(struct configd *configd, bool rewrite,
+				 void (*done)(void *ctx, int error, const char *reason), void *ctx);
 
 #endif

@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_COPY_REPAIR_H
 #define VX_VXCONFIGD_COPY_REPAIR_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct group;

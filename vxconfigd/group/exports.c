@@ -37,11 +37,10 @@ static void export_make_public(Vx__Export *export)
 }
 
 /* vxiod has the disks open before any node hears of them. */
-static void exports_on_opened(void *ctx, int error, const char *reason, const Vx__Ipc *reply)
+static void exports_on_opened(void *ctx, int error, const char *reason, const Vx__Ipc *)
 {
 	struct exports_call *call = ctx;
 
-	(void)reply;
 	call->configd->group_context->exports_are_open = error == 0;
 	if (error != 0 && error != -VX_E_NODAEMON) {
 		log_warning("vxiod cannot serve an exported disk: %s", reason);

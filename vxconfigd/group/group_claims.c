@@ -80,12 +80,11 @@ static Vx__IodClaimDisks *claims_list(struct configd *configd)
 	return claims;
 }
 
-static void claims_on_reply(void *ctx, int error, const char *reason, const Vx__Ipc *reply)
+static void claims_on_reply(void *ctx, int error, const char *reason, const Vx__Ipc *)
 {
 	struct group_claims *claims = ctx;
 	bool failed = error != 0 && error != -VX_E_NODAEMON;
 
-	(void)reply;
 	if (failed && strcmp(claims->failure, reason) != 0) {
 		log_warning("a disk in use is not protected from other programs: %s", reason);
 	}

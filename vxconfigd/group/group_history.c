@@ -241,9 +241,8 @@ void group_history_label(struct group_labels *labels, const Vx__Config *config)
 	}
 }
 
-static void history_on_kept(void *ctx, int error, const char *reason)
+static void history_on_kept(void *, int error, const char *reason)
 {
-	(void)ctx;
 	if (error != 0) {
 		log_info("the history of a disk group is not recorded yet: %s", reason);
 	}

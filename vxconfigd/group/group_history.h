@@ -12,8 +12,8 @@ bool group_history_is_chosen(const Vx__Request *request);
  * D40: pins the history of a group that no node has loaded: the one that its disks allow, or the
  * one that the request chooses. Returns 0, or an error with a text in out_reason (VX_REASON_MAX).
  */
-int group_history_pin(struct configd *configd, const char *dgid, const Vx__Request *request,
-		      char *out_reason);
+[[nodiscard]] int group_history_pin(struct configd *configd, const char *dgid,
+				    const Vx__Request *request, char *out_reason);
 
 /* D38: records a forced import in the configuration, whose last known version is base_seq. */
 void group_history_fork(struct configd *configd, Vx__Config *config, uint64_t base_seq,

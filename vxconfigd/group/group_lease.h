@@ -37,8 +37,9 @@ void group_lease_check_owner(struct configd *configd, const char *dgid,
  *   or the error of the bid.
  * The caller has imported the group as a private one, or has called group_lease_use().
  */
-int group_lease_acquire(struct configd *configd, const struct copies_found *found,
-			const struct owner_intent *intent, struct owner_decision *out_decision);
+[[nodiscard]] int group_lease_acquire(struct configd *configd, const struct copies_found *found,
+				      const struct owner_intent *intent,
+				      struct owner_decision *out_decision);
 /* Begins only the watch of group_lease_acquire(). Returns true while that watch lasts. */
 bool group_lease_watch(struct configd *configd, const struct copies_found *found,
 		       const struct owner_intent *intent);

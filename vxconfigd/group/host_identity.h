@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_GROUP_HOST_IDENTITY_H
 #define VX_VXCONFIGD_GROUP_HOST_IDENTITY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/worker.h"

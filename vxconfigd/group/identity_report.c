@@ -8,8 +8,8 @@
 
 #define DISKS_PER_MESSAGE 256
 
-_Static_assert((DISK_ID_SIZE + UDID_SIZE + 24) * DISKS_PER_MESSAGE < VX_CPG_MSG_MAX,
-	       "a report fits into one message");
+static_assert((DISK_ID_SIZE + UDID_SIZE + 24) * DISKS_PER_MESSAGE < VX_CPG_MSG_MAX,
+	      "a report fits into one message");
 
 static bool disk_is_reported(const struct configd *configd, const Vx__DiskMemory *known, bool all)
 {

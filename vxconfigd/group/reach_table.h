@@ -6,7 +6,6 @@
 #ifndef VX_VXCONFIGD_GROUP_REACH_TABLE_H
 #define VX_VXCONFIGD_GROUP_REACH_TABLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

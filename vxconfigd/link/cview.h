@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_LINK_CVIEW_H
 #define VX_VXCONFIGD_LINK_CVIEW_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

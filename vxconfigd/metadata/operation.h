@@ -6,8 +6,6 @@
 #ifndef VX_VXCONFIGD_METADATA_OPERATION_H
 #define VX_VXCONFIGD_METADATA_OPERATION_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 #define OPERATION(kind) VX__OPERATION_KIND__OPERATION_##kind

@@ -2,7 +2,6 @@
 /* Finds the objects that a name on the command line of vxstat stands for. */
 #include "vxconfigd/metadata/stat_select.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "base/limits.h"

@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_GONE_H
 #define VX_VXCONFIGD_GONE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

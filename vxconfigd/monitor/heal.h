@@ -14,7 +14,7 @@ void heal_start_waiting(struct configd *configd);
  * Plans a change that this node has submitted for the group. Returns 0, or -VX_E_STALE if there is
  * nothing to do, as for a request that a former master has left behind.
  */
-int heal_plan(struct group *group, enum internal_verb verb, const Vx__Config *config,
-	      const struct plan_env *env, struct plan **out_plan);
+[[nodiscard]] int heal_plan(struct group *group, enum internal_verb verb, const Vx__Config *config,
+			    const struct plan_env *env, struct plan **out_plan);
 
 #endif

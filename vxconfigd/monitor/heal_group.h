@@ -48,7 +48,8 @@ bool heal_wants_plex(const Vx__Config *config, const Vx__Plex *plex);
 
 /* Begins a pass if there is something to do. heal must live until heal->pass is NULL again. */
 void heal_pass_begin(struct heal_group *heal, const struct group *group);
-int heal_pass_plan(struct heal_pass *pass, enum internal_verb verb, const Vx__Config *config,
-		   const struct plan_env *env, struct plan **out_plan);
+[[nodiscard]] int heal_pass_plan(struct heal_pass *pass, enum internal_verb verb,
+				 const Vx__Config *config, const struct plan_env *env,
+				 struct plan **out_plan);
 
 #endif

@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_MONITOR_HEAL_POLICY_H
 #define VX_VXCONFIGD_MONITOR_HEAL_POLICY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "vxconfigd/group/reach_table.h"

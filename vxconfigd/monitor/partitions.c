@@ -200,14 +200,13 @@ static void partitions_on_timer(void *ctx)
 	partitions_check(ctx);
 }
 
-static void partitions_on_queried(void *ctx, int error, const char *reason, const Vx__Ipc *reply)
+static void partitions_on_queried(void *ctx, int error, const char *, const Vx__Ipc *reply)
 {
 	struct configd *configd = ctx;
 	const Vx__DataLinks *links = error == 0 && reply->body_case == VX__IPC__BODY_IOD_REPORT
 					     ? reply->iod_report->links
 					     : NULL;
 
-	(void)reason;
 	configd->monitor_context->partition_is_querying = false;
 	if (links != NULL) {
 		disk_access_of(configd)->unreachable =

@@ -12,7 +12,6 @@
 #ifndef VX_VXCONFIGD_MONITOR_PROOF_POLICY_H
 #define VX_VXCONFIGD_MONITOR_PROOF_POLICY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "vxconfigd/format/heartbeat.h"

@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_MONITOR_RELAYOUTS_H
 #define VX_VXCONFIGD_MONITOR_RELAYOUTS_H
 
-#include <stdbool.h>
-
 struct group;
 
 bool relayouts_are_due(const struct group *group);

@@ -15,14 +15,15 @@
  * messages and the exit code in reply then say what the plan leaves undone, as for vxrecover.
  * Otherwise it returns a negative error, and only adds messages and an exit code to reply.
  */
-int plan_make(const Vx__Config *config, const Vx__Request *request, const struct plan_env *env,
-	      struct plan **out_plan, Vx__Reply *reply);
+[[nodiscard]] int plan_make(const Vx__Config *config, const Vx__Request *request,
+			    const struct plan_env *env, struct plan **out_plan, Vx__Reply *reply);
 /*
  * plan_make() plans some verbs on an excerpt that has only the volumes that they name. This
  * function copies and compares the whole group for every verb, and has the same results.
  */
-int plan_make_whole(const Vx__Config *config, const Vx__Request *request,
-		    const struct plan_env *env, struct plan **out_plan, Vx__Reply *reply);
+[[nodiscard]] int plan_make_whole(const Vx__Config *config, const Vx__Request *request,
+				  const struct plan_env *env, struct plan **out_plan,
+				  Vx__Reply *reply);
 
 /*
  * Returns true if the request changes the configuration, and so goes to the master. That includes
@@ -43,24 +44,26 @@ const char *plan_group(const Vx__Request *request);
 const Vx__Config *plan_records_of(const Vx__Config *config, const struct plan_env *env,
 				  uint64_t vol_rid, Vx__Config *excerpt);
 /* As plan_synced(), but on an excerpt where that will do. Of env it uses only the owners. */
-int plan_resync_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid,
-		    const uint64_t *number, size_t count, struct plan **out_plan);
+[[nodiscard]] int plan_resync_end(const Vx__Config *config, const struct plan_env *env,
+				  uint64_t vol_rid, const uint64_t *number, size_t count,
+				  struct plan **out_plan);
 /* The same for plan_verified(). */
-int plan_verify_end(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid,
-		    uint64_t number, const Vx__Scrub *result, struct plan **out_plan);
+[[nodiscard]] int plan_verify_end(const Vx__Config *config, const struct plan_env *env,
+				  uint64_t vol_rid, uint64_t number, const Vx__Scrub *result,
+				  struct plan **out_plan);
 
 /* V95: plans the last step of a refresh or a restore. Returns -VX_E_STALE if none is due. */
-int plan_snapshot_finish(const Vx__Config *config, const struct plan_env *env,
-			 struct plan **out_plan, Vx__Reply *reply);
+[[nodiscard]] int plan_snapshot_finish(const Vx__Config *config, const struct plan_env *env,
+				       struct plan **out_plan, Vx__Reply *reply);
 /*
  * V160: plans the next step of the volume's relayout, or else a record of what prevents it.
  * -VX_E_STALE: no step is due, or that obstacle is recorded already.
  */
-int plan_relayout_next(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid,
-		       struct plan **out_plan);
+[[nodiscard]] int plan_relayout_next(const Vx__Config *config, const struct plan_env *env,
+				     uint64_t vol_rid, struct plan **out_plan);
 /* Plans only that record. -VX_E_STALE: as above. */
-int plan_relayout_obstacle(const Vx__Config *config, uint64_t vol_rid, const char *obstacle,
-			   struct plan **out_plan);
+[[nodiscard]] int plan_relayout_obstacle(const Vx__Config *config, uint64_t vol_rid,
+					 const char *obstacle, struct plan **out_plan);
 /* Returns the text of the reply's first message, without the name of its subject. */
 const char *plan_refusal(const Vx__Reply *reply);
 

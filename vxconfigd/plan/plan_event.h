@@ -6,7 +6,7 @@
 #include "vxconfigd/plan/work/plan_change.h"
 
 /* Returns 0, or -VX_E_STALE if there is nothing to do any more. */
-int plan_instant_event(const Vx__Config *config, const struct plan_env *env,
-		       const Vx__IodInstant *event, struct plan **out_plan);
+[[nodiscard]] int plan_instant_event(const Vx__Config *config, const struct plan_env *env,
+				     const Vx__IodInstant *event, struct plan **out_plan);
 
 #endif

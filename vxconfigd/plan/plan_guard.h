@@ -13,13 +13,15 @@
  * access, and warnings. The detach of the plexes in setback (D25) does not count as the verb's
  * doing.
  */
-int plan_guard(struct plan_work *work, const struct setback *setback, unsigned int purpose);
+[[nodiscard]] int plan_guard(struct plan_work *work, const struct setback *setback,
+			     unsigned int purpose);
 
 /*
  * The same for a change that vxconfigd has planned by itself. Its planners have asked the nodes
  * which disks they reach, so this judges by the records alone.
  */
-int plan_guard_automatic(const Vx__Config *before, const struct setback *setback,
-			 const struct plan *plan, unsigned int purpose, Vx__Reply *reply);
+[[nodiscard]] int plan_guard_automatic(const Vx__Config *before, const struct setback *setback,
+				       const struct plan *plan, unsigned int purpose,
+				       Vx__Reply *reply);
 
 #endif

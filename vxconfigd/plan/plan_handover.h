@@ -9,13 +9,14 @@
  * Each returns 0, or -VX_E_STALE if there is nothing to do. With is_forced the volumes that a plan
  * stops become NEEDSYNC, because a node has refused to call them CLEAN (V35).
  */
-int plan_hand_over(const Vx__Config *config, const struct plan_env *env, const char *host,
-		   bool is_forced, struct plan **out_plan);
-int plan_before_close(const Vx__Config *config, const struct plan_env *env, bool is_forced,
-		      struct plan **out_plan);
-int plan_keep_unchanged(const Vx__Config *config, uint64_t plex_rid, struct plan **out_plan);
-int plan_close(const Vx__Config *config, struct plan **out_plan);
-int plan_start_waiting(const Vx__Config *config, const struct plan_env *env,
-		       struct plan **out_plan);
+[[nodiscard]] int plan_hand_over(const Vx__Config *config, const struct plan_env *env,
+				 const char *host, bool is_forced, struct plan **out_plan);
+[[nodiscard]] int plan_before_close(const Vx__Config *config, const struct plan_env *env,
+				    bool is_forced, struct plan **out_plan);
+[[nodiscard]] int plan_keep_unchanged(const Vx__Config *config, uint64_t plex_rid,
+				      struct plan **out_plan);
+[[nodiscard]] int plan_close(const Vx__Config *config, struct plan **out_plan);
+[[nodiscard]] int plan_start_waiting(const Vx__Config *config, const struct plan_env *env,
+				     struct plan **out_plan);
 
 #endif

@@ -12,7 +12,7 @@
 enum harm_kind volume_harm(const Vx__Vol *before, const Vx__Vol *after);
 
 /* Returns 0, perhaps with plan.unsearched_rid set, or the error of a message in work->reply. */
-int plan_harm_guard(struct plan_work *work, const struct verb *verb);
+[[nodiscard]] int plan_harm_guard(struct plan_work *work, const struct verb *verb);
 
 /* Returns true if the reply ends with a refusal of the guard that -f would waive. */
 bool plan_harm_asks_for_force(const Vx__Reply *reply);

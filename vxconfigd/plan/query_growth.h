@@ -9,6 +9,6 @@
  * The operands are VOLUME [[!]DISK...]. Sets max_size and max_growth of the reply, and changes no
  * record. Returns 0, or the error with which the smallest growth would be refused.
  */
-int query_max_growth(struct plan_work *work);
+[[nodiscard]] int query_max_growth(struct plan_work *work);
 
 #endif

@@ -7,7 +7,6 @@
 #ifndef VX_VXCONFIGD_TAKEOVER_NAMES_H
 #define VX_VXCONFIGD_TAKEOVER_NAMES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -19,13 +19,13 @@ struct import_target {
 const char *import_new_name(const Vx__Request *request);
 
 /* Checks the words of -o and the new name. Returns 0, or the error of the message that it adds. */
-int import_check_options(struct request *req);
+[[nodiscard]] int import_check_options(struct request *req);
 /* Returns the imported group that is in the way of the request, or that it retries; or NULL. */
 struct group *import_group(struct configd *configd, const Vx__Request *request);
 
 /* Finds the group by its disks or their clones. Returns 0, or the error of the message it adds. */
-int import_find(struct request *req, bool clones, struct import_target *out_target);
+[[nodiscard]] int import_find(struct request *req, bool clones, struct import_target *out_target);
 /* Refuses the import of a group that this node has imported, and returns the error. */
-int import_refuse_imported(struct request *req, const struct group *group);
+[[nodiscard]] int import_refuse_imported(struct request *req, const struct group *group);
 
 #endif

@@ -10,13 +10,14 @@
 bool ownership_is_passed(const Vx__Request *request);
 
 /* These return 0, or an error after a message in the reply. */
-int ownership_check_options(struct request *req);
-int ownership_check_clones(struct request *req, const char *dgid);
+[[nodiscard]] int ownership_check_options(struct request *req);
+[[nodiscard]] int ownership_check_clones(struct request *req, const char *dgid);
 /* Makes the checks that need no watch of the former owner. found->config may be NULL. */
-int ownership_check_import(struct request *req, const char *dgid, const struct copies_found *found);
+[[nodiscard]] int ownership_check_import(struct request *req, const char *dgid,
+					 const struct copies_found *found);
 /* Returns -VX_E_AGAIN, and adds no message, until this host has the leases of the group. */
-int ownership_acquire(struct request *req, const struct copies_found *found);
+[[nodiscard]] int ownership_acquire(struct request *req, const struct copies_found *found);
 /* Adds -n and -h to the proposal. */
-int ownership_plan_deport(struct request *req);
+[[nodiscard]] int ownership_plan_deport(struct request *req);
 
 #endif

@@ -18,9 +18,9 @@ struct group *request_group_move_queue(struct group *named, const Vx__Request *r
  * Plans the step into req->plan, and stores it in *out_step, which the caller frees. The disks have
  * just been scanned. Returns 0 without a plan if nothing is to be done in this queue.
  */
-int request_group_move_plan(struct request *req, const struct plan_env *env,
-			    Vx__GroupMoveStep **out_step);
+[[nodiscard]] int request_group_move_plan(struct request *req, const struct plan_env *env,
+					  Vx__GroupMoveStep **out_step);
 /* T26: returns 0, or the error of the message that says which move forbids the request. */
-int request_group_move_check(struct request *req, const struct group *group);
+[[nodiscard]] int request_group_move_check(struct request *req, const struct group *group);
 
 #endif

@@ -9,14 +9,13 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/server/server.h"
 
-static void hold_on_reply(void *ctx, int error, const char *reason, const Vx__Ipc *answer)
+static void hold_on_reply(void *ctx, int error, const char *reason, const Vx__Ipc *)
 {
 	struct ask *ask = ctx;
 	const Vx__Request *request = ask->request;
 	const char *volume = request->operand[0];
 	Vx__Reply *reply = ask_reply_new();
 
-	(void)answer;
 	if (error == -VX_E_OPEN) {
 		message_add(reply, request->tool, MSG_HOLD_TAKEN, volume, reason);
 	} else if (error != 0) {

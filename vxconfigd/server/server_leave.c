@@ -211,11 +211,10 @@ static void check_groups(struct question *question)
 
 /* ---- the master's transactions ---- */
 
-static void transaction_on_ended(void *ctx, const Vx__Reply *reply)
+static void transaction_on_ended(void *ctx, const Vx__Reply *)
 {
 	struct leaves *leaves = ctx;
 
-	(void)reply;
 	leaves->transactions--;
 	leaves->progress_ms = clock_ms();
 	if (clock_ms() < leaves->permit.until_ms) {

@@ -466,7 +466,7 @@ void server_list_move(struct ask *ask)
 	const struct group *group = group_by_name(ask->configd, plan_group(ask->request) ?: "");
 	Vx__Reply *reply = ask_reply_new();
 
-	query_group_move_list(group != NULL ? group->config : NULL, ask->request, reply);
+	(void)query_group_move_list(group != NULL ? group->config : NULL, ask->request, reply); /* The reply has the error. */
 	ask_answer(ask, reply);
 }
 

@@ -8,6 +8,6 @@ void node_site_load(void);
 /* Returns the site, or "". */
 const char *node_site(void);
 /* Takes a valid name or "", and stores it. Returns 0 or -errno. */
-int node_site_set(const char *name);
+[[nodiscard]] int node_site_set(const char *name);
 
 #endif

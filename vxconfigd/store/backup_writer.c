@@ -95,8 +95,8 @@ static const char *pass_udid_of(const void *ctx, const char *diskid)
 	return NULL;
 }
 
-static bool version_write(struct backup_writer *writer, struct version *version,
-			  bool before_removal, char *out_path)
+[[nodiscard]] static bool version_write(struct backup_writer *writer, struct version *version,
+					bool before_removal, char *out_path)
 {
 	const struct description_style style = { true, pass_udid_of, writer->pass };
 	char directory[PATH_MAX];
@@ -124,7 +124,7 @@ static void shadow_write_kept(struct backup_writer *writer, struct shadow *shado
 		struct version *version = &shadow->kept[i];
 
 		if (version->unwritten) {
-			version_write(writer, version, true, path);
+			(void)version_write(writer, version, true, path); /* It stays unwritten. */
 		}
 		if (version->unwritten || (shadow->removing && i + 1 == shadow->kept_count)) {
 			shadow->kept[left++] = *version;

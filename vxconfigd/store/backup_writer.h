@@ -8,7 +8,6 @@
 #ifndef VX_VXCONFIGD_STORE_BACKUP_WRITER_H
 #define VX_VXCONFIGD_STORE_BACKUP_WRITER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -44,6 +43,7 @@ void backup_writer_free(struct backup_writer *writer);
  * removal, and empties the pass. The next pass repeats a write that failed. Returns 0, or -errno
  * with a text in out_reason (VX_REASON_MAX).
  */
-int backup_writer_run(struct backup_writer *writer, struct backup_pass *pass, char *out_reason);
+[[nodiscard]] int backup_writer_run(struct backup_writer *writer, struct backup_pass *pass,
+				    char *out_reason);
 
 #endif

@@ -162,7 +162,7 @@ static int target_check_content(struct restore_write *write, struct restore_targ
 
 static int target_examine(struct restore_write *write, struct restore_target *target)
 {
-	_Alignas(VX_BLOCK) uint8_t blocks[LABEL_BLOCKS * VX_BLOCK];
+	alignas(VX_BLOCK) uint8_t blocks[LABEL_BLOCKS * VX_BLOCK];
 	struct disk_label found = { 0 };
 	char reason[VX_REASON_MAX];
 	int error =
@@ -239,10 +239,10 @@ bool restore_is_newest(const struct restore_write *write)
 /* ---- writing ---- */
 
 /* Every disk loses its old copy, so that none can outvote the restored ones. */
-static int target_write_copy(const struct restore_target *target,
-			     const struct private_header *header, const uint8_t *body)
+[[nodiscard]] static int target_write_copy(const struct restore_target *target,
+					   const struct private_header *header, const uint8_t *body)
 {
-	_Alignas(VX_BLOCK) const uint8_t zeroes[2 * VX_BLOCK] = { 0 };
+	alignas(VX_BLOCK) const uint8_t zeroes[2 * VX_BLOCK] = { 0 };
 	struct copy_place place = { .layout = target->label.layout, .slot = COPY_NO_SLOT };
 	struct copy_steps steps = { 0 };
 	struct copy_place after;
@@ -268,7 +268,7 @@ int restore_commit(struct restore_write *write)
 		.epoch = config->epoch, .seq = config->seq, .generation = 1, .writer = id_make_u64()
 	};
 	Vx__Checkpoint checkpoint = VX__CHECKPOINT__INIT;
-	_Alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
+	alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
 	char *enabled[VX_COPIES_MAX];
 	uint8_t *body;
 	size_t done = 0;

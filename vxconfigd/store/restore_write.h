@@ -39,11 +39,11 @@ struct restore_write {
  * Opens every device exclusively, and reads it. config is as it was saved. Returns 0, or an error
  * with failed and reason set. restore_close() must follow in either case.
  */
-int restore_examine(struct restore_write *write);
+[[nodiscard]] int restore_examine(struct restore_write *write);
 /* After restore_examine(): returns true if the disks prove that the backup is current. */
 bool restore_is_newest(const struct restore_write *write);
 /* Writes config on the disks with nconfig, and then all labels. Errors are as above. */
-int restore_commit(struct restore_write *write);
+[[nodiscard]] int restore_commit(struct restore_write *write);
 void restore_close(struct restore_write *write);
 
 /* Raises newer_epoch and newer_seq to that version, if it is newer than they and config. */

@@ -12,7 +12,7 @@ uint64_t txn_group_move_hash(const struct group *group, const struct plan *plan)
  * Computes the delta or the new configuration of the pending step, and adds it to the proposal.
  * Returns 0, or an error and why (VX_REASON_MAX bytes) if the result is not the master's.
  */
-int txn_group_move_expand(struct group *group, char *out_reason);
+[[nodiscard]] int txn_group_move_expand(struct group *group, char *out_reason);
 /* Adds the labels that the pending DISSOLVE or ABANDON writes. Returns false if it cannot. */
 bool txn_group_move_labels(const struct group *group, struct group_labels *labels);
 

@@ -28,16 +28,15 @@ static void lock_end(struct lock *lock, int error, const char *reason)
 	free(lock);
 }
 
-static void lock_on_released(void *ctx, int error, const char *reason)
+static void lock_on_released(void *ctx, int, const char *)
 {
-	(void)error;
-	(void)reason;
 	lock_end(ctx, -VX_E_OWNER, "another host imported the group at the same time");
 }
 
 /* Returns false if no label is written, and done is not called. */
-static bool lock_write(struct lock *lock, const struct group *group, enum disk_relabel_kind kind,
-		       void (*done)(void *ctx, int error, const char *reason))
+[[nodiscard]] static bool lock_write(struct lock *lock, const struct group *group,
+				     enum disk_relabel_kind kind,
+				     void (*done)(void *ctx, int error, const char *reason))
 {
 	const Vx__Propose *propose = group->pending.propose;
 	struct group_labels labels;

@@ -58,7 +58,8 @@ START_LOOP_TEST(a_stop_gives_way_to_work_that_cannot_begin, 0, 4)
 {
 	static const char *const graph[] = {
 		GRAPH(OWN_STOP ACTION("c", "fs", "Filesystem", "start")),
-		GRAPH(OWN_STOP ACTION("a", "vxclust", "vxclust", "start")), GRAPH(OWN_STOP FENCING),
+		GRAPH(OWN_STOP ACTION("a", "vxclust", "vxclust", "start")),
+		GRAPH(OWN_STOP FENCING),
 		"<transition_graph/>", /* The standby has been taken back. */
 	};
 	struct leave_watch watch = { .holds_up = false };

@@ -19,9 +19,8 @@ static int print_much(const void *ctx)
 	return 3;
 }
 
-static int hang(const void *ctx)
+static int hang(const void *)
 {
-	(void)ctx;
 	return raise(SIGSTOP);
 }
 

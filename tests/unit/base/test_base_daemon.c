@@ -77,16 +77,15 @@ static void answer(char byte)
 	}
 }
 
-static void on_request(void *ctx, int signal)
+static void on_request(void *ctx, int)
 {
 	int *count = ctx;
 
-	(void)signal;
 	log_info("request %d", ++*count);
 	answer('+');
 }
 
-__attribute__((noreturn)) static void serve(void)
+[[noreturn]] static void serve(void)
 {
 	struct daemon *daemon;
 	struct loop *loop;
@@ -322,9 +321,8 @@ START_TEST(the_caller_learns_that_a_rival_took_the_lock_during_the_fork)
 }
 END_TEST
 
-static int wait_in_vfork(void *unused)
+static int wait_in_vfork(void *)
 {
-	(void)unused;
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	return pause();
 }
@@ -332,7 +330,7 @@ static int wait_in_vfork(void *unused)
 /* R29: on request the child waits as it would for the start of a program from a hanging disk. */
 START_TEST(only_a_realtime_process_that_the_kernel_does_not_hold_is_prompt)
 {
-	static _Alignas(16) char stack[1 << 16];
+	static alignas(16) char stack[1 << 16];
 	const struct sched_param lowest = { .sched_priority = 1 };
 	int request[2];
 	char byte = 0;

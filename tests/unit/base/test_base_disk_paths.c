@@ -27,13 +27,12 @@
 #define CONTROL "put /dev/mapper/control ''\n"
 
 /* This replaces the C library's function, and answers as device-mapper does. */
-int ioctl(int fd, unsigned long request, ...)
+int ioctl(int, unsigned long request, ...)
 {
 	static const char line[] = "2 0 0 0 1 1 A 0 2 2 240:1 A 0 0 1 240:16 F 1 0 1 ";
 	static const char table[] = "1 queue_if_no_path 0 1 1 service-time 0 2 1 240:1 1 240:16 1 ";
 	va_list arguments;
 
-	(void)fd;
 	va_start(arguments, request);
 
 	struct dm_ioctl *head = va_arg(arguments, struct dm_ioctl *);

@@ -548,9 +548,8 @@ START_TEST(labels_are_escaped_and_buckets_are_cumulative)
 }
 END_TEST
 
-static bool consume_slowly(void *permits, struct json_object *event)
+static bool consume_slowly(void *permits, struct json_object *)
 {
-	(void)event;
 	return sem_wait(permits) == 0;
 }
 

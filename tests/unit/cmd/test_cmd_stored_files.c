@@ -240,6 +240,22 @@ START_TEST(a_configuration_is_right_or_refused)
 }
 END_TEST
 
+/* The directory may have the newest backup, so the search must not choose one of another. */
+START_TEST(an_unreadable_directory_does_not_pass_for_an_empty_one)
+{
+	char path[PATH_MAX];
+
+	shell("mkdir backup && touch backup/data.txt && ln -s data.1.2.a backup/data.1.2.a");
+	ck_assert_int_ne(catalog_find_newest("test", "backup", "data", io.err, path), 0);
+	fflush(io.err);
+	shell("grep -q 'backup/data.1.2.a: cannot be read' messages");
+	ck_assert_int_eq(catalog_find_newest("test", "backup", "other", io.err, path), 0);
+	shell("rm backup/data.1.2.a");
+	ck_assert_int_eq(catalog_find_newest("test", "backup", "data", io.err, path), 0);
+	ck_assert_str_eq(path, "");
+}
+END_TEST
+
 /* ---- backups of volumes ---- */
 
 static struct backup_run run_open(void)

@@ -4,7 +4,6 @@
 #define VX_TESTS_UNIT_SUITE_H
 
 #include <check.h>
-#include <stdbool.h>
 
 struct suite_case {
 	const char *name;

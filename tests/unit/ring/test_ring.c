@@ -217,9 +217,8 @@ START_LOOP_TEST(a_cancelled_read_takes_nothing, first_kind(), RING_THREADS + 1)
 }
 END_TEST
 
-static void mail_on_arrived(struct mail *mail)
+static void mail_on_arrived(struct mail *)
 {
-	(void)mail;
 	ends++;
 }
 
@@ -364,7 +363,7 @@ static int direct_file(const uint8_t *zeroes, size_t length)
 START_TEST(aio_and_the_pool_share_a_burst)
 {
 	enum { COUNT = AIO_QUEUE_JOBS_MAX + 200 };
-	static _Alignas(VX_BLOCK) uint8_t sent[COUNT][VX_BLOCK], received[COUNT][VX_BLOCK];
+	static alignas(VX_BLOCK) uint8_t sent[COUNT][VX_BLOCK], received[COUNT][VX_BLOCK];
 	static struct call call[COUNT];
 	const int in_memory = memfd_create("disk", 0);
 	const int direct = direct_file(sent[0], sizeof(sent));
@@ -399,7 +398,7 @@ END_TEST
 /* V96 */
 START_TEST(aio_gets_no_write_after_its_lease)
 {
-	static _Alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
+	static alignas(VX_BLOCK) uint8_t block[VX_BLOCK];
 	const int direct = direct_file(block, sizeof(block));
 	const int fd = direct >= 0 ? direct : memfd_create("disk", 0);
 	struct call call;

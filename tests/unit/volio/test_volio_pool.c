@@ -215,9 +215,8 @@ START_TEST(long_requests_that_hang_leave_child_ios_to_others)
 }
 END_TEST
 
-static void on_ready(struct vio_waiter *waiter)
+static void on_ready(struct vio_waiter *)
 {
-	(void)waiter;
 	(void)take_all(vios - 1);
 }
 

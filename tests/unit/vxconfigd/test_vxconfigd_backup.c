@@ -25,7 +25,7 @@ static Vx__Config *config_of(const char *text, size_t length)
 	Vx__Config *config = NULL;
 
 	if (description_parse(text, length, &description, reason) == 0) {
-		restore_config_read(description, &config, reason);
+		(void)restore_config_read(description, &config, reason); /* It leaves NULL. */
 		proto_free(description);
 	}
 	return config;
@@ -123,13 +123,13 @@ START_TEST(the_backup_from_before_a_removal_outlasts_other_changes)
 	while (seq < 40) {
 		change(writer, seq++, true, false);
 	}
-	backup_files_list(directory, &files);
+	ck_assert_int_eq(backup_files_list(directory, &files), 0);
 	ck_assert_uint_eq(files.count, 4); /* the automatic changes have left one */
 	backup_files_free(&files);
 	while (seq < 80) {
 		change(writer, seq++, false, false);
 	}
-	backup_files_list(directory, &files);
+	ck_assert_int_eq(backup_files_list(directory, &files), 0);
 	ck_assert_uint_eq(files.count, VX_BACKUPS_MAX + 1);
 	ck_assert(files.file[VX_BACKUPS_MAX].before_removal);
 	ck_assert_uint_eq(files.file[VX_BACKUPS_MAX].seq, 1);

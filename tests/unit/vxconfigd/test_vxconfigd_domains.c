@@ -117,9 +117,8 @@ static enum redundancy_state redundancy_of(const char *volume)
 	return state;
 }
 
-static bool disk_is_seen(void *ctx, const char *diskid)
+static bool disk_is_seen(void *, const char *diskid)
 {
-	(void)ctx;
 	for (size_t i = 0; i < s->env.disk_count; i++) {
 		if (strcmp(s->disk[i].diskid, diskid) == 0) {
 			return true;

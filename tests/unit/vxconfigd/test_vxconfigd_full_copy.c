@@ -260,9 +260,8 @@ START_TEST(a_plex_that_a_command_has_detached_gets_only_the_changes)
 }
 END_TEST
 
-static bool is_not_d3(void *ctx, const char *diskid)
+static bool is_not_d3(void *, const char *diskid)
 {
-	(void)ctx;
 	return strcmp(diskid, "id-0002") != 0;
 }
 

@@ -8,9 +8,8 @@
 static struct sample *s;
 static struct heartbeat on_disk;
 
-static struct heartbeat heartbeat_of(void *ctx, const char *diskid)
+static struct heartbeat heartbeat_of(void *, const char *diskid)
 {
-	(void)ctx;
 	return strcmp(diskid, "id-0001") == 0 ? on_disk : (struct heartbeat){ 0 };
 }
 
@@ -35,9 +34,8 @@ static void plex_fails(const char *name)
 	sample_apply_planned(s, plan_detach(s->config, plex->vol_rid, plex->rid, &plan), &plan);
 }
 
-static bool is_not_d2(void *ctx, const char *diskid)
+static bool is_not_d2(void *, const char *diskid)
 {
-	(void)ctx;
 	return strcmp(diskid, "id-0001") != 0;
 }
 

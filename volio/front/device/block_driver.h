@@ -10,7 +10,6 @@
 #ifndef VX_VOLIO_FRONT_BLOCK_DRIVER_H
 #define VX_VOLIO_FRONT_BLOCK_DRIVER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

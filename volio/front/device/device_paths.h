@@ -14,6 +14,6 @@ enum device_path {
 void device_path(enum device_path which, const char *group, const char *volume, char *out,
 		 size_t size);
 /* Makes blk a link to dsk, in place of an empty directory. Returns 0 or -errno. It may block. */
-int device_paths_link_blk(void);
+[[nodiscard]] int device_paths_link_blk(void);
 
 #endif

@@ -12,7 +12,6 @@
 #ifndef VX_VOLIO_FUSE_TRUNCATE_H
 #define VX_VOLIO_FUSE_TRUNCATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/queue.h>
 #include <sys/types.h>
@@ -39,7 +38,7 @@ struct fuse_files {
  * Judges an open for writing. Returns 0, or -ESPIPE once if the thread has just emptied the file
  * through another descriptor: it takes the volume for a new file that holds only zeroes.
  */
-int fuse_files_open(struct fuse_files *files, pid_t thread);
+[[nodiscard]] int fuse_files_open(struct fuse_files *files, pid_t thread);
 
 void fuse_files_add(struct fuse_files *files, struct fuse_file *file);
 
@@ -57,12 +56,12 @@ const struct fuse_file *fuse_files_truncated_by(const struct fuse_files *files, 
  * Returns -errno, or 0 if the caller may confirm the size after it has zeroed the range from
  * *out_zero_from to size and has reported that with fuse_files_filled().
  */
-int fuse_files_resize(struct fuse_files *files, uint64_t handle, pid_t thread, uint64_t size,
-		      uint64_t volume_size, uint64_t *out_zero_from);
+[[nodiscard]] int fuse_files_resize(struct fuse_files *files, uint64_t handle, pid_t thread,
+				    uint64_t size, uint64_t volume_size, uint64_t *out_zero_from);
 
 /* Judges a write and counts it. Returns 0, or -ESPIPE if it would skip a range. */
-int fuse_files_write(struct fuse_files *files, uint64_t handle, pid_t thread, uint64_t offset,
-		     uint64_t length);
+[[nodiscard]] int fuse_files_write(struct fuse_files *files, uint64_t handle, pid_t thread,
+				   uint64_t offset, uint64_t length);
 
 /* Reports that the range from offset to end was zeroed for the thread. */
 void fuse_files_filled(struct fuse_files *files, uint64_t handle, pid_t thread, uint64_t offset,

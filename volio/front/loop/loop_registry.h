@@ -14,12 +14,10 @@
 #ifndef VX_VOLIO_FRONT_LOOP_REGISTRY_H
 #define VX_VOLIO_FRONT_LOOP_REGISTRY_H
 
-#include <stdbool.h>
-
 #define LOOP_CONTROL_PATH "/dev/loop-control"
 
 /* Returns the minor number of a new device, or -errno. After -EEXIST the caller tries again. */
-int loop_registry_add(int control_fd);
+[[nodiscard]] int loop_registry_add(int control_fd);
 /* Allows the removal of a device. Does nothing if vxiod has not added it. */
 void loop_registry_release(int minor_number);
 /* Undoes a release. Returns false if the device has been removed. */

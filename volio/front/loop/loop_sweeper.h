@@ -11,7 +11,7 @@
 struct loop_sweeper;
 
 /* Returns 0 or -errno. The sweeper also takes over the devices that an earlier vxiod has left. */
-int loop_sweeper_start(struct loop *loop, struct loop_sweeper **out_sweeper);
+[[nodiscard]] int loop_sweeper_start(struct loop *loop, struct loop_sweeper **out_sweeper);
 /* Schedules a sweep, because a device may have been released. Further kicks postpone it. */
 void loop_sweeper_kick(struct loop_sweeper *sweeper);
 /* Removes all unused devices, and frees the sweeper. It blocks; call it after the main loop. */

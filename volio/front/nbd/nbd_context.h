@@ -3,7 +3,6 @@
 #ifndef VX_VOLIO_FRONT_NBD_NBD_CONTEXT_H
 #define VX_VOLIO_FRONT_NBD_NBD_CONTEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

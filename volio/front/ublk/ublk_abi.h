@@ -105,10 +105,10 @@ struct ublk_descriptor {
 /* The offset in the character device at which the data of a request of queue 0 are copied. */
 #define UBLK_DATA_OFFSET(tag) (INT64_C(0x80000000) + ((int64_t)(tag) << 25))
 
-_Static_assert(sizeof(struct ublk_command) == 32, "the size is part of each command's number");
-_Static_assert(sizeof(struct ublk_io_command) == 16, "the size is part of each command's number");
-_Static_assert(sizeof(struct ublk_info) == 64, "struct ublksrv_ctrl_dev_info");
-_Static_assert(sizeof(struct ublk_descriptor) == 24, "struct ublksrv_io_desc");
-_Static_assert(__builtin_offsetof(struct ublk_params, char_major) == 60, "struct ublk_params");
+static_assert(sizeof(struct ublk_command) == 32, "the size is part of each command's number");
+static_assert(sizeof(struct ublk_io_command) == 16, "the size is part of each command's number");
+static_assert(sizeof(struct ublk_info) == 64, "struct ublksrv_ctrl_dev_info");
+static_assert(sizeof(struct ublk_descriptor) == 24, "struct ublksrv_io_desc");
+static_assert(__builtin_offsetof(struct ublk_params, char_major) == 60, "struct ublk_params");
 
 #endif

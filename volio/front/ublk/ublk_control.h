@@ -15,24 +15,25 @@
 #include "volio/front/device/block_driver.h"
 
 /* Loads the module if necessary. Sets out_reason (VX_REASON_MAX) on failure. */
-int ublk_control_probe(char *out_reason);
+[[nodiscard]] int ublk_control_probe(char *out_reason);
 
 /* Makes a device without a disk, and opens its character device. */
-int ublk_control_add(const struct block_geometry *geometry, uint32_t *out_id, int *out_fd);
+[[nodiscard]] int ublk_control_add(const struct block_geometry *geometry, uint32_t *out_id,
+				   int *out_fd);
 /* Helper. Makes the disk appear. The server must have fetched all tags. */
-int ublk_control_start(uint32_t id, pid_t server);
+[[nodiscard]] int ublk_control_start(uint32_t id, pid_t server);
 /* Makes the private node of a started device's disk. */
-int ublk_control_find_disk(uint32_t id, dev_t *out_disk);
+[[nodiscard]] int ublk_control_find_disk(uint32_t id, dev_t *out_disk);
 /* Helper. Returns a descriptor of the disk, or -errno. */
-int ublk_control_open_disk(uint32_t id, int flags);
+[[nodiscard]] int ublk_control_open_disk(uint32_t id, int flags);
 /* Returns true if the kernel can resize a started device. */
 bool ublk_control_can_resize(void);
 /* Helper. */
-int ublk_control_resize(uint32_t id, uint64_t sectors);
+[[nodiscard]] int ublk_control_resize(uint32_t id, uint64_t sectors);
 /* Helper. Removes the disk after its requests have ended, and aborts the server's fetches. */
-int ublk_control_stop(uint32_t id);
+[[nodiscard]] int ublk_control_stop(uint32_t id);
 /* Deletes a stopped device and its private nodes. It does not wait for users that are left. */
-int ublk_control_delete(uint32_t id);
+[[nodiscard]] int ublk_control_delete(uint32_t id);
 
 /* Deletes the devices that a killed vxiod of this node has left. */
 void ublk_control_cleanup(void);

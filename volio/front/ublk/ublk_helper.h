@@ -28,9 +28,10 @@ struct ublk_order {
  * Blocks, for a worker, and returns 0 or -errno. It calls stopping(ctx) in the same thread when a
  * stop has become certain. The stop then waits for the requests that the server still has.
  */
-int ublk_helper_call(const struct ublk_order *order, void (*stopping)(void *ctx), void *ctx);
+[[nodiscard]] int ublk_helper_call(const struct ublk_order *order, void (*stopping)(void *ctx),
+				   void *ctx);
 
 /* The main() of the helper, whose argv[0] is UBLK_HELPER_NAME. */
-int ublk_helper_main(void);
+[[nodiscard]] int ublk_helper_main(void);
 
 #endif

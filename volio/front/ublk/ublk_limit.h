@@ -7,7 +7,7 @@
 #define VX_VOLIO_FRONT_UBLK_LIMIT_H
 
 /* Returns the result of add(). If that meets the limit, this raises it and calls add() again. */
-int ublk_limit_add(int (*add)(void *ctx), void *ctx);
+[[nodiscard]] int ublk_limit_add(int (*add)(void *ctx), void *ctx);
 
 /* Returns what to append to the text of an error of ublk_limit_add(). It may be empty. */
 const char *ublk_limit_advice(int error);

@@ -9,11 +9,11 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "base/container.h"
 #include "volio/front/ublk/ublk_translate.h"
 
 #define QUEUE_DEPTH VX_VOLUME_REQUESTS
-#define QUEUE_OF(member, pointer) \
-	((struct ublk_queue *)((char *)(pointer) - offsetof(struct ublk_queue, member)))
+#define QUEUE_OF(member, pointer) container_of(pointer, struct ublk_queue, member)
 
 struct ublk_tag {
 	struct ring_op fetch;
@@ -225,11 +225,10 @@ static void queue_fetch_unprivileged(struct ublk_queue *queue)
 	}
 }
 
-static void queue_on_fetched(struct ring_op *op, int result)
+static void queue_on_fetched(struct ring_op *op, int)
 {
 	const struct ublk_queue *queue = QUEUE_OF(fetched, op);
 
-	(void)result;
 	lane_call_end(queue->start, queue->fetch_error);
 }
 

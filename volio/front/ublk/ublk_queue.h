@@ -15,7 +15,8 @@ struct ublk_queue;
  * Takes over fd, the character device, also on failure. The I/O thread posts aborted to the main
  * thread once, when the kernel has ended all fetches. Returns 0 or -errno.
  */
-int ublk_queue_create(struct vio *vio, int fd, struct mail *aborted, struct ublk_queue **out_queue);
+[[nodiscard]] int ublk_queue_create(struct vio *vio, int fd, struct mail *aborted,
+				    struct ublk_queue **out_queue);
 /* Only before ublk_queue_run_start() or after ublk_queue_run_finish(). */
 void ublk_queue_free(struct ublk_queue *queue);
 

@@ -3,7 +3,6 @@
 #ifndef VX_VOLIO_FRONT_UBLK_TRANSLATE_H
 #define VX_VOLIO_FRONT_UBLK_TRANSLATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "volio/engine/vio.h"
@@ -26,7 +25,8 @@ uint64_t ublk_choose_features(uint64_t offered);
 struct ublk_params ublk_params_of(const struct block_geometry *geometry);
 
 /* Returns 0, -EOPNOTSUPP for an unknown operation, or -EIO for an impossible length. */
-int ublk_work_of(const struct ublk_descriptor *descriptor, struct ublk_work *out_work);
+[[nodiscard]] int ublk_work_of(const struct ublk_descriptor *descriptor,
+			       struct ublk_work *out_work);
 
 /* Removes from work, and returns, the first piece that fits into one request of the volume. */
 struct ublk_work ublk_work_take(struct ublk_work *work);

@@ -12,7 +12,8 @@
  * Proves that one volume of a backup can be restored, or all if the name is NULL. It marks a backup
  * that it finds damaged, and reads no image twice.
  */
-int backup_chain_check(struct backup_run *run, const struct json_object *backup, const char *name);
+[[nodiscard]] int backup_chain_check(struct backup_run *run, const struct json_object *backup,
+				     const char *name);
 
 /*
  * Makes the data of a volume of a backup readable, as image_chain_open() does. "top" is NULL, or

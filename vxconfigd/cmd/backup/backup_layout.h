@@ -9,11 +9,11 @@
 void backup_layout_describe(const Vx__Config *config, const Vx__Vol *vol,
 			    struct json_object *volume);
 /* Returns an exit code, and says why, unless the group has room for a plain volume of that size. */
-int backup_layout_check(const struct backup_run *run, const struct json_object *volume,
-			const char *target);
+[[nodiscard]] int backup_layout_check(const struct backup_run *run,
+				      const struct json_object *volume, const char *target);
 /* Warns of all that will differ, and then makes the volume, which awaits its image (V203). */
-int backup_layout_make(const struct backup_run *run, const struct json_object *backup,
-		       const struct json_object *volume, const char *target);
+[[nodiscard]] int backup_layout_make(const struct backup_run *run, const struct json_object *backup,
+				     const struct json_object *volume, const char *target);
 /* Warns if a volume that exists has other sectors or another length. */
 void backup_layout_compare(const struct backup_run *run, const struct json_object *volume,
 			   const Vx__Vol *vol);

@@ -536,8 +536,8 @@ static struct json_object *backup_new(const struct backup_run *run)
 }
 
 /* V186: the base keeps its snapshots and checkpoints until the new backup exists. */
-static int backup_write(struct backup_run *run, struct json_object *backup,
-			const struct json_object *base)
+[[nodiscard]] static int backup_write(struct backup_run *run, struct json_object *backup,
+				      const struct json_object *base)
 {
 	struct repository *repository = &run->repository;
 	int exit_code = repository_begin(repository)

@@ -311,8 +311,8 @@ static int target_finish(const struct backup_run *run, const struct json_object 
 	return 0;
 }
 
-static int target_write(struct backup_run *run, const struct json_object *backup,
-			const struct json_object *item, struct image_work *work)
+[[nodiscard]] static int target_write(struct backup_run *run, const struct json_object *backup,
+				      const struct json_object *item, struct image_work *work)
 {
 	run->image = repository_image(&run->repository, backup, fact_text(item, "name"));
 	if (!image_restore(work)) {

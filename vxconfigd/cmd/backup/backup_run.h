@@ -30,29 +30,30 @@ struct words {
 	bool is_quiet; /* The utility's messages are dropped too. */
 };
 
-int backup_make(struct backup_run *run);
-int backup_prune(struct backup_run *run);
-int backup_restore(struct backup_run *run);
+[[nodiscard]] int backup_make(struct backup_run *run);
+[[nodiscard]] int backup_prune(struct backup_run *run);
+[[nodiscard]] int backup_restore(struct backup_run *run);
 /* Compares the images of a backup with the data that the volumes had then, as far as they have it.
  */
-int backup_compare(struct backup_run *run, const struct json_object *backup);
+[[nodiscard]] int backup_compare(struct backup_run *run, const struct json_object *backup);
 /* Returns false if "make" would do nothing because of age=. */
 bool backup_is_due(struct backup_run *run);
 /* Says why "make" with age= does nothing, and returns 0. */
-int backup_skip(const struct backup_run *run, const char *reason);
+[[nodiscard]] int backup_skip(const struct backup_run *run, const char *reason);
 
 /* Sets *value only if the attribute was typed. */
-int backup_number(const struct backup_run *run, const char *key, int64_t least, int64_t *value);
+[[nodiscard]] int backup_number(const struct backup_run *run, const char *key, int64_t least,
+				int64_t *value);
 /* Finds the backup of backup=, or sets *out_backup to NULL if that was not typed. */
-int backup_named(const struct backup_run *run, const struct json_object **out_backup);
+[[nodiscard]] int backup_named(const struct backup_run *run, const struct json_object **out_backup);
 /* Fetches the records of run->group, once this node's vxiod has loaded them. */
-int backup_query(struct backup_run *run);
+[[nodiscard]] int backup_query(struct backup_run *run);
 /*
  * Makes a copy of the run whose records may be only those of the volume, its origin and its cache.
  * The caller frees out_narrow->reply in any case.
  */
-int backup_query_volume(const struct backup_run *run, const char *volume,
-			struct backup_run *out_narrow);
+[[nodiscard]] int backup_query_volume(const struct backup_run *run, const char *volume,
+				      struct backup_run *out_narrow);
 /* As backup_query(), but without a message, and also if this node has not activated the group. */
 bool backup_query_quietly(struct backup_run *run);
 const Vx__Config *backup_config(const struct backup_run *run);
@@ -71,18 +72,19 @@ bool backup_diff(const struct backup_run *run, const char *from, const char *to,
 void backup_snapshot_add(const struct backup_run *run, struct words *words,
 			 const struct json_object *volume, const struct json_object *base);
 /* Runs vxsnap with these words, and fetches the records. */
-int backup_snapshots_take(struct backup_run *run, struct words *words);
-int backup_tag_set(const struct backup_run *run, const char *volume, const char *name,
-		   const char *value);
-int backup_tag_remove(const struct backup_run *run, const char *volume, const char *name);
-int backup_snapshot_remove(const struct backup_run *run, const char *name);
+[[nodiscard]] int backup_snapshots_take(struct backup_run *run, struct words *words);
+[[nodiscard]] int backup_tag_set(const struct backup_run *run, const char *volume, const char *name,
+				 const char *value);
+[[nodiscard]] int backup_tag_remove(const struct backup_run *run, const char *volume,
+				    const char *name);
+[[nodiscard]] int backup_snapshot_remove(const struct backup_run *run, const char *name);
 
 /* Begins a command line with the utility and the group. */
 struct words words_begin(const struct backup_run *run, const char *tool);
 __attribute__((format(printf, 2, 3))) void words_add(struct words *words, const char *format, ...);
 void words_free(struct words *words);
 /* Runs the utility in this process, drops its standard output, and frees the words. */
-int words_run(const struct backup_run *run, struct words *words,
-	      int (*utility)(const struct tool_io *io, int argc, char **argv));
+[[nodiscard]] int words_run(const struct backup_run *run, struct words *words,
+			    int (*utility)(const struct tool_io *io, int argc, char **argv));
 
 #endif

@@ -45,9 +45,8 @@ struct uri {
 	char text[PATH_MAX];
 };
 
-static void on_signal(int number)
+static void on_signal(int)
 {
-	(void)number;
 	is_interrupted = 1;
 }
 

@@ -339,7 +339,7 @@ static int written(const struct repository *repository, const char *path, int er
 				     strerror(-error));
 }
 
-static int directory_sync(const char *path)
+[[nodiscard]] static int directory_sync(const char *path)
 {
 	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	int error = fd >= 0 && fsync(fd) == 0 ? 0 : -errno;
@@ -356,7 +356,8 @@ static int rename_durably(const struct repository *repository, const char *from,
 }
 
 /* D70: the checksum is the first member, and has that name. */
-static int json_write(const char *path, const char *sum_key, struct json_object *object)
+[[nodiscard]] static int json_write(const char *path, const char *sum_key,
+				    struct json_object *object)
 {
 	char *text = NULL;
 

@@ -36,11 +36,12 @@ struct repository_path {
 };
 
 /* Returns 0, -EWOULDBLOCK if another process has the lock, or another -errno. It prints nothing. */
-int repository_open(struct repository *repository, const char *path, enum repository_use use);
+[[nodiscard]] int repository_open(struct repository *repository, const char *path,
+				  enum repository_use use);
 /* Reads the job and the backups, also anew. */
-int repository_load(struct repository *repository);
+[[nodiscard]] int repository_load(struct repository *repository);
 /* Reads only the backups. Returns 0 or -errno, and prints nothing. */
-int repository_load_backups(struct repository *repository);
+[[nodiscard]] int repository_load_backups(struct repository *repository);
 void repository_close(struct repository *repository);
 
 __attribute__((format(printf, 2, 3))) struct repository_path
@@ -68,14 +69,15 @@ bool backup_is_good(const struct json_object *backup);
 int64_t repository_chain_start(const struct repository *repository,
 			       const struct json_object *backup);
 
-int repository_save_job(const struct repository *repository);
+[[nodiscard]] int repository_save_job(const struct repository *repository);
 /* Makes the empty directory REPOSITORY_PARTIAL. */
-int repository_begin(const struct repository *repository);
+[[nodiscard]] int repository_begin(const struct repository *repository);
 /* Turns that directory into the backup. Its images must be durable. */
-int repository_commit(const struct repository *repository, struct json_object *backup);
+[[nodiscard]] int repository_commit(const struct repository *repository,
+				    struct json_object *backup);
 /* Removes that directory. Returns 0 or -errno, and prints nothing. */
-int repository_discard(const struct repository *repository);
-int repository_remove(const struct repository *repository, int64_t number);
+[[nodiscard]] int repository_discard(const struct repository *repository);
+[[nodiscard]] int repository_remove(const struct repository *repository, int64_t number);
 /* Records the result of a verification, if the directory can be written. */
 void repository_mark(const struct repository *repository, int64_t number, bool is_damaged);
 

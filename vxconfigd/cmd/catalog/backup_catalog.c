@@ -157,11 +157,20 @@ void catalog_groups_free(struct catalog_groups *groups)
 	free(groups->directory);
 }
 
-/* The directory is named GROUP.DGID. Either part may have dots, so the record must confirm it. */
-static bool directory_is_group(const char *directory, const char *word,
-			       const struct backup_files *files, char *out_dgid)
+int catalog_files(const char *tool, const char *directory, FILE *err,
+		  struct backup_files *out_files)
 {
-	for (size_t i = 0; strstr(strrchr(directory, '/'), word) != NULL && i < files->count; i++) {
+	const int error = backup_files_list(directory, out_files);
+
+	return error == 0 || error == -ENOENT || error == -ENOTDIR
+		       ? 0
+		       : complain(err, tool, SAY_FILE_UNREADABLE, directory, strerror(-error));
+}
+
+/* Their directory is named GROUP.DGID. Either part may have dots, so the record must confirm it. */
+static bool files_are_of_group(const struct backup_files *files, const char *word, char *out_dgid)
+{
+	for (size_t i = 0; i < files->count; i++) {
 		Vx__Description *head = catalog_read_head(files->file[i].path);
 
 		/* The head of a damaged backup counts only if the group has no other. */
@@ -204,8 +213,11 @@ int catalog_find_newest(const char *tool, const char *root, const char *word, FI
 		struct backup_files files;
 		char dgid[VX_WORD_MAX];
 
-		backup_files_list(groups.directory[i], &files);
-		if (!directory_is_group(groups.directory[i], word, &files, dgid)) {
+		if (strstr(strrchr(groups.directory[i], '/'), word) == nullptr) {
+			continue;
+		}
+		exit_code = catalog_files(tool, groups.directory[i], err, &files);
+		if (!files_are_of_group(&files, word, dgid)) {
 			backup_files_free(&files);
 			continue;
 		}

@@ -16,10 +16,10 @@
 struct json_object;
 
 /* Returns the exit code. */
-int check_run(const struct command *command, FILE *out);
+[[nodiscard]] int check_run(const struct command *command, FILE *out);
 
 /* Prints a report of check_judge() and returns the exit code. quiet leaves out what is ok. */
-int check_print(const struct json_object *report, const char *node, bool json, bool quiet,
-		FILE *out);
+[[nodiscard]] int check_print(const struct json_object *report, const char *node, bool json,
+			      bool quiet, FILE *out);
 
 #endif

@@ -55,11 +55,10 @@ static void add_open(struct json_object *facts, const char *key, int fd)
 	}
 }
 
-static void probe_kernel(const struct probe *probe, struct json_object *facts)
+static void probe_kernel(const struct probe *, struct json_object *facts)
 {
 	struct io_uring_params params = { 0 };
 
-	(void)probe;
 	add_open(facts, "io_uring", (int)syscall(SYS_io_uring_setup, 1, &params));
 	add_open(facts, "fuse", open("/dev/fuse", O_RDWR | O_CLOEXEC));
 	add_open(facts, "loop", open("/dev/loop-control", O_RDWR | O_CLOEXEC));
@@ -410,9 +409,8 @@ static void ask_configd(enum verb_id verb,
 	vx__ipc__free_unpacked(answer, NULL);
 }
 
-static void probe_storage(const struct probe *probe, struct json_object *facts)
+static void probe_storage(const struct probe *, struct json_object *facts)
 {
-	(void)probe;
 	ask_configd(VERB_vxdg_list, add_groups, facts);
 	if (fact_is(facts, "failure", "")) {
 		ask_configd(VERB_vxinfo_info, add_volumes, facts);

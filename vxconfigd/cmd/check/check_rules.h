@@ -6,7 +6,6 @@
 #ifndef VX_CMD_CHECK_RULES_H
 #define VX_CMD_CHECK_RULES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

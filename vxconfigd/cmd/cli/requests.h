@@ -18,7 +18,7 @@ void request_add_attr(Vx__Request *request, const char *key, const char *value);
 bool request_names(const Vx__Request *request, const char *name, bool *found);
 
 /* As client_call(), but it prints the lines of the reply, unless out is NULL, and frees it. */
-int request_send_and_print(const struct client *client, const Vx__Request *request, bool change,
-			   FILE *out);
+[[nodiscard]] int request_send_and_print(const struct client *client, const Vx__Request *request,
+					 bool change, FILE *out);
 
 #endif

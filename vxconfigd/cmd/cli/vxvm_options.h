@@ -15,7 +15,7 @@
  * "", with a notice. The caller passes a word of -o as "-o WORD", and may get a long option back.
  * Returns 0, or an exit code after refusing a word that cannot be ignored safely.
  */
-int vxvm_option_translate(const char *tool, const struct verb *verb, char word[VXVM_OPTION_SIZE],
-			  FILE *err);
+[[nodiscard]] int vxvm_option_translate(const char *tool, const struct verb *verb,
+					char word[VXVM_OPTION_SIZE], FILE *err);
 
 #endif

@@ -23,7 +23,8 @@ Vx__Description *make_find_backup(const struct backup_files *backups, const char
  * Marks each plex as stale that the backups show to be outdated (V83). Returns 0, or the exit code
  * after a message if that would leave a volume without its data and force is not set.
  */
-int make_check_history(Vx__Description *description, const struct backup_files *backups,
-		       const char *group, bool force, FILE *err);
+[[nodiscard]] int make_check_history(Vx__Description *description,
+				     const struct backup_files *backups, const char *group,
+				     bool force, FILE *err);
 
 #endif

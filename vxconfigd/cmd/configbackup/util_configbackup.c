@@ -130,35 +130,38 @@ static int backup_list(struct report *report, const char *root, FILE *err)
 {
 	struct catalog_groups groups;
 	int error = catalog_groups(root, &groups);
+	int exit_code =
+		error != 0 ? complain(err, TOOL, SAY_FILE_UNREADABLE, root, strerror(-error)) : 0;
 
 	for (size_t i = 0; i < groups.count; i++) {
 		struct backup_files files;
 
-		backup_files_list(groups.directory[i], &files);
+		exit_code = catalog_files(TOOL, groups.directory[i], err, &files) ?: exit_code;
 		for (size_t k = 0; k < files.count; k++) {
 			report_add(report, files.file[k].path, err);
 		}
 		backup_files_free(&files);
 	}
 	catalog_groups_free(&groups);
-	return error != 0 ? complain(err, TOOL, SAY_FILE_UNREADABLE, root, strerror(-error)) : 0;
+	return exit_code;
 }
 
 /* The group may have changed again since the reply, so its newest file is taken. */
-static int backup_save_group(struct report *report, const Vx__Dg *dg, const char *copy_root,
-			     FILE *err)
+[[nodiscard]] static int backup_save_group(struct report *report, const Vx__Dg *dg,
+					   const char *copy_root, FILE *err)
 {
 	struct backup_files files;
 	char root[PATH_MAX];
 	char directory[PATH_MAX];
 	char copy[2 * PATH_MAX];
-	int exit_code = 0;
 
 	backup_root(root);
 	backup_directory(root, dg, directory);
-	backup_files_list(directory, &files);
+
+	int exit_code = catalog_files(TOOL, directory, err, &files);
+
 	if (files.count == 0) {
-		exit_code = complain(err, TOOL, SAY_BACKUP_NONE, dg->name, root);
+		exit_code = exit_code ?: complain(err, TOOL, SAY_BACKUP_NONE, dg->name, root);
 	} else if (copy_root == NULL) {
 		report_add(report, files.file[0].path, err);
 	} else {
@@ -173,8 +176,8 @@ static int backup_save_group(struct report *report, const Vx__Dg *dg, const char
 	return exit_code;
 }
 
-static int backup_save(const struct tool_io *io, const struct command *command,
-		       struct report *report)
+[[nodiscard]] static int backup_save(const struct tool_io *io, const struct command *command,
+				     struct report *report)
 {
 	Vx__Reply *reply;
 	int exit_code = tool_ask(io, command, &reply);

@@ -199,7 +199,7 @@ static int restore_prepare(struct restoration *restoration)
 	return exit_code;
 }
 
-static int restore_send(const struct restoration *restoration, Vx__Request *request)
+[[nodiscard]] static int restore_send(const struct restoration *restoration, Vx__Request *request)
 {
 	const Vx__Request *typed = command_request(restoration->command);
 	struct client client = restoration->io->client;
@@ -292,7 +292,7 @@ static int restore_volumes(const struct restoration *restoration)
 	return exit_code;
 }
 
-static int restore_commit(struct restoration *restoration)
+[[nodiscard]] static int restore_commit(struct restoration *restoration)
 {
 	const struct tool_io *io = restoration->io;
 	const char *word = restoration->word;

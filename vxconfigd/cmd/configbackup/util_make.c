@@ -70,7 +70,7 @@ static int make_list_backups(const struct tool_io *io, const Vx__Request *typed,
 	} else if (config != NULL) {
 		backup_root(root);
 		backup_directory(root, config->dg, directory);
-		backup_files_list(directory, out_backups);
+		exit_code = catalog_files(typed->tool, directory, io->err, out_backups);
 	}
 	proto_free(reply);
 	return exit_code;
@@ -193,8 +193,8 @@ static size_t make_batch_count(const Vx__Description *description,
 }
 
 /* A rehearsal is a dry run that prints only errors. */
-static int make_send(const struct tool_io *io, const struct command *command,
-		     Vx__Description *batch, bool rehearsal)
+[[nodiscard]] static int make_send(const struct tool_io *io, const struct command *command,
+				   Vx__Description *batch, bool rehearsal)
 {
 	Vx__Request request = *command_request(command);
 	char *dry_run = "dry-run";
@@ -214,8 +214,8 @@ static int make_send(const struct tool_io *io, const struct command *command,
 }
 
 /* If several transactions are needed, a rehearsal finds errors before any record is made. */
-static int make_send_all(const struct tool_io *io, const struct command *command,
-			 const Vx__Description *description)
+[[nodiscard]] static int make_send_all(const struct tool_io *io, const struct command *command,
+				       const Vx__Description *description)
 {
 	Vx__Description batch = VX__DESCRIPTION__INIT;
 	struct description_index index;

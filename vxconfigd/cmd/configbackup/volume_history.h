@@ -6,8 +6,6 @@
 #ifndef VX_CMD_VOLUME_HISTORY_H
 #define VX_CMD_VOLUME_HISTORY_H
 
-#include <stdbool.h>
-
 #include "base/limits.h"
 #include "vxconfigd/describe/description_index.h"
 

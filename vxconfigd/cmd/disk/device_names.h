@@ -18,21 +18,21 @@ const Vx__DiskInfo *device_find(const Vx__Reply *list, const char *name);
  * Asks this node's vxconfigd for its disks, and adds what each operand [NAME=]DEVICE means here to
  * the request. Returns 0, or the exit code after a message.
  */
-int device_resolve(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int device_resolve(const struct tool_io *io, const struct command *command);
 
 /* Replaces each operand that is another name of a disk of the list by the disk's own name. */
 void device_rename_operands(Vx__Request *request, const Vx__Reply *list);
 
 /* The same, after asking this node's vxconfigd for the list. Returns as device_resolve() does. */
-int device_rename(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int device_rename(const struct tool_io *io, const struct command *command);
 
 /* The same for operands that are a disk's name, a device, or DISK=DEVICE. */
-int device_rename_pairs(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int device_rename_pairs(const struct tool_io *io, const struct command *command);
 
 /*
  * Turns the only operand, a disk's name or a device, into the group and the name of that disk, and
  * adds the device's size on this node. With -g a disk's name takes precedence, else a device's.
  */
-int device_to_disk(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int device_to_disk(const struct tool_io *io, const struct command *command);
 
 #endif

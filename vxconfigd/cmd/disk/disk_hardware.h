@@ -3,7 +3,6 @@
 #ifndef VX_CMD_DISK_HARDWARE_H
 #define VX_CMD_DISK_HARDWARE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "vxha.pb-c.h"

@@ -6,6 +6,7 @@
 #include "vxconfigd/cmd/cli/tool_run.h"
 
 /* Sends the command as that verb of vxdisk, and frees it. Returns the exit code. */
-int disk_setup_run(const struct tool_io *io, struct command *command, const char *verb);
+[[nodiscard]] int disk_setup_run(const struct tool_io *io, struct command *command,
+				 const char *verb);
 
 #endif

@@ -36,8 +36,8 @@ static void flush_enable(const struct tool_io *io, const struct command *command
 	(void)request_send_and_print(&quiet, &request, true, NULL);
 }
 
-static int flush_group(const struct tool_io *io, const struct command *command,
-		       const Vx__Reply *list, char *group)
+[[nodiscard]] static int flush_group(const struct tool_io *io, const struct command *command,
+				     const Vx__Reply *list, char *group)
 {
 	Vx__Request request = *command_request(command);
 

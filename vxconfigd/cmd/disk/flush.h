@@ -9,6 +9,6 @@
  * Has this node restore the lost labels of the disks that are the request's operands, or of the
  * request's group, and then flushes each group concerned. Returns the exit code.
  */
-int flush_run(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int flush_run(const struct tool_io *io, const struct command *command);
 
 #endif

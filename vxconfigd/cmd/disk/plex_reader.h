@@ -6,7 +6,6 @@
 #ifndef VX_CMD_PLEX_READER_H
 #define VX_CMD_PLEX_READER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/limits.h"
@@ -38,8 +37,8 @@ const Vx__GroupInfo *plex_reader_query_volume(const struct client *client, const
  * Reads a range of a plex that has subdisks into a buffer that is aligned to VX_BLOCK. Returns 0,
  * or -errno with failed_disk set.
  */
-int plex_read(struct plex_reader *reader, const Vx__Plex *plex, uint64_t offset_sectors,
-	      uint64_t length_sectors, uint8_t *out);
+[[nodiscard]] int plex_read(struct plex_reader *reader, const Vx__Plex *plex,
+			    uint64_t offset_sectors, uint64_t length_sectors, uint8_t *out);
 
 /* Returns true if failed_disk is still accessible. It reads the disk's label into the buffer. */
 bool plex_reader_disk_is_accessible(const struct plex_reader *reader, uint8_t *buffer);

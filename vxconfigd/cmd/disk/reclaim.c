@@ -82,7 +82,7 @@ static int holder_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *
 			group->config->dg->name, vol->name);
 }
 
-static int batch_send(const struct reclaim *reclaim, struct batch *batch)
+[[nodiscard]] static int batch_send(const struct reclaim *reclaim, struct batch *batch)
 {
 	struct reclaim_wait wait = { reclaim, batch->dm };
 	char *operand[1 + VX_UNREADABLE_MAX] = { batch->dm->name };

@@ -6,6 +6,6 @@
 #include "vxconfigd/cmd/cli/tool_run.h"
 
 /* Returns the exit code. */
-int reclaim_run(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int reclaim_run(const struct tool_io *io, const struct command *command);
 
 #endif

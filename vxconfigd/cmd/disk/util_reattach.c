@@ -71,8 +71,8 @@ static bool disk_is_named(const struct reattach *job, const Vx__Dm *dm, bool *fo
 }
 
 /* Sends one transaction for these disks of the group, or for all its disks if count is 0. */
-static int reattach_send(const struct reattach *job, const Vx__Config *config, char **disk,
-			 size_t count)
+[[nodiscard]] static int reattach_send(const struct reattach *job, const Vx__Config *config,
+				       char **disk, size_t count)
 {
 	bool check = command_has(job->command, "check");
 	Vx__Request request = *command_request(job->command);

@@ -92,7 +92,7 @@ static int upgrade(const struct tool_io *io, const struct command *command)
 	bool found;
 	int exit_code = take_group(io, command, request->n_operand > 0);
 
-	_Static_assert(VX_DG_VERSION_MIN == VX_DG_VERSION_MAX, "vxdg upgrade needs a planner");
+	static_assert(VX_DG_VERSION_MIN == VX_DG_VERSION_MAX, "vxdg upgrade needs a planner");
 	exit_code = exit_code ?: default_group_list(&io->client, TOOL, &groups);
 	if (exit_code != 0) {
 		return exit_code;

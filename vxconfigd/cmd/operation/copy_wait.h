@@ -16,19 +16,22 @@ struct copy_waiter;
  * Fetches the groups of the request, or its one group with the state of the volumes on this node.
  * Returns the exit code. If that is 0, the caller frees *out_reply with proto_free().
  */
-int copy_wait_query(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply);
+[[nodiscard]] int copy_wait_query(const struct tool_io *io, const Vx__Request *request,
+				  Vx__Reply **out_reply);
 
 /* The same without the state, and perhaps with only this volume and those that its data lies in. */
-int copy_wait_query_volume(const struct tool_io *io, const Vx__Request *request, const char *volume,
-			   Vx__Reply **out_reply);
+[[nodiscard]] int copy_wait_query_volume(const struct tool_io *io, const Vx__Request *request,
+					 const char *volume, Vx__Reply **out_reply);
 
 /* As copy_wait_query(), for the tasks of all nodes. */
-int copy_wait_tasks(const struct tool_io *io, const Vx__Request *request, Vx__Reply **out_reply);
+[[nodiscard]] int copy_wait_tasks(const struct tool_io *io, const Vx__Request *request,
+				  Vx__Reply **out_reply);
 
 /* Fetches the command's one group as copy_wait_query() does, and returns the exit code of run(). */
-int command_with_group(const struct tool_io *io, const struct command *command,
-		       int (*run)(const struct tool_io *io, const struct command *command,
-				  const Vx__GroupInfo *group));
+[[nodiscard]] int command_with_group(const struct tool_io *io, const struct command *command,
+				     int (*run)(const struct tool_io *io,
+						const struct command *command,
+						const Vx__GroupInfo *group));
 
 /* Returns NULL if the reply's first group has no such volume. */
 const Vx__Vol *reply_volume(const Vx__Reply *reply, const char *name);
@@ -37,9 +40,9 @@ const Vx__Vol *reply_volume(const Vx__Reply *reply, const char *name);
  * Calls check() with a new reply of copy_wait_query() until it returns an exit code instead of
  * COPY_WAIT_MORE. Returns that code, or the code of a query that failed.
  */
-int copy_wait(const struct tool_io *io, const Vx__Request *request,
-	      int (*check)(void *ctx, struct copy_waiter *waiter, const Vx__Reply *reply),
-	      void *ctx);
+[[nodiscard]] int
+copy_wait(const struct tool_io *io, const Vx__Request *request,
+	  int (*check)(void *ctx, struct copy_waiter *waiter, const Vx__Reply *reply), void *ctx);
 
 /* For check(): only the tasks of this volume get a bar, instead of all tasks of the group. */
 void copy_waiter_follow(struct copy_waiter *waiter, const char *volume);
@@ -51,6 +54,6 @@ bool copy_waiter_is_narrow(const struct copy_waiter *waiter);
 void copy_waiter_erase(struct copy_waiter *waiter);
 
 /* Returns once this node's vxiod has loaded the present records, and made their devices. */
-int copy_wait_loaded(const struct tool_io *io, const Vx__Request *request);
+[[nodiscard]] int copy_wait_loaded(const struct tool_io *io, const Vx__Request *request);
 
 #endif

@@ -270,13 +270,12 @@ struct zeroes_wait {
 	uint64_t until_ms;
 };
 
-static int zeroes_check(void *ctx, struct copy_waiter *waiter, const Vx__Reply *reply)
+static int zeroes_check(void *ctx, struct copy_waiter *, const Vx__Reply *reply)
 {
 	const struct zeroes_wait *wait = ctx;
 	const Vx__Config *config = reply->n_group > 0 ? reply->group[0]->config : NULL;
 	const Vx__Vol *vol = config != NULL ? config_vol(config, wait->volume) : NULL;
 
-	(void)waiter;
 	if (vol == NULL || clock_ms() >= wait->until_ms) {
 		return 0;
 	}

@@ -9,16 +9,16 @@
 #include "vxconfigd/cmd/cli/tool_run.h"
 
 /* Sends the command, prints the reply, and waits if command_waits(). Does not free the command. */
-int operation_command(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int operation_command(const struct tool_io *io, const struct command *command);
 /* Returns true if the verb waits, and the command has no -b. */
 bool command_waits(const struct command *command);
 
 /* The same for any request. It may give the request another transaction id. */
-int operation_run(const struct tool_io *io, const Vx__Request *request, bool waits);
+[[nodiscard]] int operation_run(const struct tool_io *io, const Vx__Request *request, bool waits);
 
 /* Waits after a request that the caller has sent. before has the old records. reply may be NULL. */
-int operation_wait(const struct tool_io *io, const Vx__Request *request, const Vx__Config *before,
-		   const Vx__Reply *reply);
+[[nodiscard]] int operation_wait(const struct tool_io *io, const Vx__Request *request,
+				 const Vx__Config *before, const Vx__Reply *reply);
 
 /*
  * After a make or growth with -b: waits a moment for the zeroing of the volume (V240). That is
@@ -33,7 +33,7 @@ struct snapshot_mirrors {
 };
 
 /* Waits for snapshot mirrors that other commands have added. */
-int operation_wait_mirrors(const struct tool_io *io, const Vx__Request *request,
-			   const struct snapshot_mirrors *mirrors);
+[[nodiscard]] int operation_wait_mirrors(const struct tool_io *io, const Vx__Request *request,
+					 const struct snapshot_mirrors *mirrors);
 
 #endif

@@ -3,7 +3,6 @@
 #ifndef VX_CMD_PROGRESS_BARS_H
 #define VX_CMD_PROGRESS_BARS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

@@ -3,7 +3,6 @@
 #ifndef VX_CMD_PRINT_POLICY_H
 #define VX_CMD_PRINT_POLICY_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "vxconfigd/cmd/print/json.h"

@@ -3,7 +3,6 @@
 #ifndef VX_CMD_UNIT_H
 #define VX_CMD_UNIT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <time.h>
 

@@ -382,7 +382,7 @@ static bool field_add_step(struct field *field, const char *name, unsigned int *
 	bool found = false;
 
 	*reached = 0;
-	for (enum listing_class class = 0; class < LISTING_CLASS_COUNT; class ++) {
+	for (enum listing_class class = 0; class < LISTING_CLASS_COUNT; class++) {
 		struct field_source *source = &step[class];
 
 		if ((from & LISTING_BIT(class)) != 0) {

@@ -62,8 +62,8 @@ __attribute__((format(printf, 4, 5))) int syntax_fail(struct syntax_error *error
 size_t syntax_characters(const char *text, size_t length);
 
 /* Resolves the name of length bytes at `at` in text. Returns 0 or -VX_E_SYNTAX. */
-int field_parse(const char *text, const char *at, size_t length, struct field *out_field,
-		struct syntax_error *error);
+[[nodiscard]] int field_parse(const char *text, const char *at, size_t length,
+			      struct field *out_field, struct syntax_error *error);
 /* Makes the field apply to records of this class only. */
 void field_restrict(struct field *field, enum listing_class class);
 

@@ -18,7 +18,8 @@
 struct format;
 
 /* Returns 0 or -VX_E_SYNTAX. The text must outlive the format; free that with format_free(). */
-int format_parse(const char *text, struct format **out_format, struct syntax_error *error);
+[[nodiscard]] int format_parse(const char *text, struct format **out_format,
+			       struct syntax_error *error);
 void format_free(struct format *format);
 
 /* Returns the LISTING_BIT()s of the classes that the format is for. */

@@ -16,8 +16,8 @@ struct pattern;
  * classes: the LISTING_BIT()s of the records that will be searched. Returns 0 or -VX_E_SYNTAX.
  * Free the pattern with pattern_free().
  */
-int pattern_parse(const char *text, unsigned int classes, struct pattern **out_pattern,
-		  struct syntax_error *error);
+[[nodiscard]] int pattern_parse(const char *text, unsigned int classes,
+				struct pattern **out_pattern, struct syntax_error *error);
 void pattern_free(struct pattern *pattern);
 
 bool pattern_matches(const struct pattern *pattern, const struct listing *list,

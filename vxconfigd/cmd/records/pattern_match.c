@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Evaluates a search pattern for a record. */
+#include <stdckdint.h>
 #include <string.h>
 #include <strings.h>
 
@@ -23,13 +24,13 @@ static bool values_of(const struct pattern_node *node, const struct candidate *c
 static bool calculate(enum pattern_op op, uint64_t a, uint64_t b, uint64_t *out_result)
 {
 	if (op == OP_ADD) {
-		return !__builtin_add_overflow(a, b, out_result);
+		return !ckd_add(out_result, a, b);
 	}
 	if (op == OP_SUBTRACT) {
-		return !__builtin_sub_overflow(a, b, out_result);
+		return !ckd_sub(out_result, a, b);
 	}
 	if (op == OP_MULTIPLY) {
-		return !__builtin_mul_overflow(a, b, out_result);
+		return !ckd_mul(out_result, a, b);
 	}
 	*out_result = b != 0 ? a / b : 0;
 	return b != 0;

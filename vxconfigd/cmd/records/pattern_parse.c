@@ -322,7 +322,8 @@ static struct pattern_node *parse_operand(struct parser *parser)
 	}
 	if (*start == '/') { /* by itself it matches the name */
 		node = node_new(parser, OP_FIELD, NULL, NULL);
-		field_parse("name", "name", strlen("name"), &node->field, parser->error);
+		(void)field_parse("name", "name", strlen("name"), &node->field,
+				  parser->error); /* That field exists. */
 		return parse_regex(parser, node);
 	}
 	return parse_word(parser);

@@ -104,7 +104,7 @@ void print_listing(const struct listing *list, const struct listing_style *style
 {
 	unsigned int formatted = 0;
 
-	for (int class = 0; class < LISTING_CLASS_COUNT; class ++) {
+	for (int class = 0; class < LISTING_CLASS_COUNT; class++) {
 		formatted |= style->format[class] != NULL ? LISTING_BIT(class) : 0;
 	}
 	if (formatted != 0) {

@@ -268,7 +268,8 @@ static const char *target_open(const struct rescue_job *job, FILE *out, struct t
 }
 
 /* Returns 0 or -errno. */
-static int target_write(const struct target *target, const uint8_t *bytes, size_t length)
+[[nodiscard]] static int target_write(const struct target *target, const uint8_t *bytes,
+				      size_t length)
 {
 	if (target->is_sparse && bytes[0] == 0 && memcmp(bytes, bytes + 1, length - 1) == 0) {
 		return lseek(target->fd, (off_t)length, SEEK_CUR) < 0 ? -errno : 0;

@@ -16,6 +16,6 @@ struct rescue_job {
 };
 
 /* Returns the exit code. */
-int rescue_copy(const struct tool_io *io, const struct rescue_job *job);
+[[nodiscard]] int rescue_copy(const struct tool_io *io, const struct rescue_job *job);
 
 #endif

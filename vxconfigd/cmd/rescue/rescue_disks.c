@@ -26,7 +26,7 @@
 /* Reads the label, the heartbeat and the lease. Returns 0, or an error with its reason. */
 static int head_read(struct disk_io *io, struct rescue_disk *disk)
 {
-	_Alignas(VX_BLOCK) uint8_t blocks[LABEL_BLOCKS * VX_BLOCK];
+	alignas(VX_BLOCK) uint8_t blocks[LABEL_BLOCKS * VX_BLOCK];
 	struct disk_label_turn turn;
 	int error = io->len * VX_SECTOR < sizeof(blocks)
 			    ? -VX_E_NOTFOUND
@@ -41,7 +41,7 @@ static int head_read(struct disk_io *io, struct rescue_disk *disk)
 	if (error != 0) {
 		return error;
 	}
-	_Static_assert(HEARTBEAT_BLOCKS <= LABEL_BLOCKS, "one buffer serves both");
+	static_assert(HEARTBEAT_BLOCKS <= LABEL_BLOCKS, "one buffer serves both");
 	if (disk_io_read(io, HEARTBEAT_BLOCK, HEARTBEAT_BLOCKS, blocks) == 0) {
 		disk->heartbeat = heartbeat_decode(blocks, disk->label.diskid);
 	}
@@ -67,7 +67,7 @@ static bool is_label(int error)
 
 static bool partition_has_label(int fd, blkid_partition partition, struct rescue_disk *disk)
 {
-	_Alignas(VX_BLOCK) uint8_t blocks[LABEL_BLOCKS * VX_BLOCK];
+	alignas(VX_BLOCK) uint8_t blocks[LABEL_BLOCKS * VX_BLOCK];
 	const off_t start = blkid_partition_get_start(partition) * VX_SECTOR;
 	struct disk_label_turn turn;
 

@@ -45,12 +45,12 @@ struct rescue_groups {
  * Reads the labels of the devices, or without any those that vxha.conf names. Returns 0, or the
  * exit code after a message. Call rescue_groups_free() in either case.
  */
-int rescue_groups_find(char *const *device, size_t count, FILE *err,
-		       struct rescue_groups *out_groups);
+[[nodiscard]] int rescue_groups_find(char *const *device, size_t count, FILE *err,
+				     struct rescue_groups *out_groups);
 void rescue_groups_free(struct rescue_groups *groups);
 
 /* Returns 0 after its warnings, or the exit code after a message. */
-int rescue_group_read(struct rescue_group *group, FILE *err);
+[[nodiscard]] int rescue_group_read(struct rescue_group *group, FILE *err);
 /* Returns the path of the disk, or NULL if it is missing. */
 const char *rescue_disk_path(const struct rescue_group *group, const Vx__Dm *dm);
 /* Returns true if a host has written a heartbeat or a lease since the labels were read. */

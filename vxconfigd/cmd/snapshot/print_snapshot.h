@@ -3,7 +3,6 @@
 #ifndef VX_CMD_PRINT_SNAPSHOT_H
 #define VX_CMD_PRINT_SNAPSHOT_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "vxha.pb-c.h"

@@ -6,7 +6,7 @@
 #include "vxconfigd/cmd/cli/tool_run.h"
 
 /* Returns 0, or the exit code of a refusal that it has printed. With -f it only warns. */
-int restore_cost_check(const struct tool_io *io, const Vx__Request *typed,
-		       const Vx__GroupInfo *group, const Vx__Vol *source);
+[[nodiscard]] int restore_cost_check(const struct tool_io *io, const Vx__Request *typed,
+				     const Vx__GroupInfo *group, const Vx__Vol *source);
 
 #endif

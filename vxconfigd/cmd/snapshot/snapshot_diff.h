@@ -19,10 +19,10 @@ struct diff_ranges {
  * Fills the zeroed ranges for the two operands, and returns the exit code. The caller frees
  * ranges->range. A space-optimized snapshot differs from itself where it was written (V185).
  */
-int snapshot_diff_fetch(const struct tool_io *io, const Vx__Request *request,
-			struct diff_ranges *ranges);
+[[nodiscard]] int snapshot_diff_fetch(const struct tool_io *io, const Vx__Request *request,
+				      struct diff_ranges *ranges);
 
 /* Returns the exit code. It prints all ranges, or none. */
-int snapshot_diff(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int snapshot_diff(const struct tool_io *io, const struct command *command);
 
 #endif

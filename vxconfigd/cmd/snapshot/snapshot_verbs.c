@@ -83,7 +83,8 @@ static bool step_is_done(const struct run *run)
 }
 
 /* Returns the exit code. If may_repeat, a transient refusal is not printed and returns -1. */
-static int step_send(const struct run *run, const Vx__Request *request, bool may_repeat)
+[[nodiscard]] static int step_send(const struct run *run, const Vx__Request *request,
+				   bool may_repeat)
 {
 	struct client client = run->io->client;
 	Vx__Reply *reply = NULL;
@@ -109,7 +110,7 @@ static int step_send(const struct run *run, const Vx__Request *request, bool may
 	return exit_code;
 }
 
-static int verb_send(const struct run *run)
+[[nodiscard]] static int verb_send(const struct run *run)
 {
 	return step_send(run, run->typed, false);
 }
@@ -499,7 +500,7 @@ static int verb_restore(const struct run *run)
 
 /* ---- fills ---- */
 
-static int verb_sync_wait(const struct run *run)
+[[nodiscard]] static int verb_sync_wait(const struct run *run)
 {
 	int exit_code = 0;
 

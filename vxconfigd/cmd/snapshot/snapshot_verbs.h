@@ -6,6 +6,6 @@
 #include "vxconfigd/cmd/cli/tool_run.h"
 
 /* Runs any verb of vxsnap, or a verb snap... of vxassist. Returns the exit code. */
-int snapshot_run(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int snapshot_run(const struct tool_io *io, const struct command *command);
 
 #endif

@@ -9,9 +9,11 @@
  * V84: waits until no origin of the request has regions to recover. *out_waited tells whether one
  * had. Returns the exit code, which is not 0 if such a recovery is paused or was aborted.
  */
-int snapshot_wait_recovery(const struct tool_io *io, const Vx__Request *request, bool *out_waited);
+[[nodiscard]] int snapshot_wait_recovery(const struct tool_io *io, const Vx__Request *request,
+					 bool *out_waited);
 
 /* V137: waits until the volume has no link. Returns the exit code. */
-int snapshot_wait_filled(const struct tool_io *io, const Vx__Request *request, const char *volume);
+[[nodiscard]] int snapshot_wait_filled(const struct tool_io *io, const Vx__Request *request,
+				       const char *volume);
 
 #endif

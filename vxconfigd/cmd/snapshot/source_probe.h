@@ -10,6 +10,7 @@
  * or an exit code after a message if a sector cannot be read. Missing disks and listed sectors are
  * left to vxconfigd.
  */
-int source_probe(const struct tool_io *io, const Vx__Request *typed, const char *volume);
+[[nodiscard]] int source_probe(const struct tool_io *io, const Vx__Request *typed,
+			       const char *volume);
 
 #endif

@@ -6,7 +6,6 @@
 #ifndef VX_CMD_STATUS_EVENT_QUEUE_H
 #define VX_CMD_STATUS_EVENT_QUEUE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct json_object;

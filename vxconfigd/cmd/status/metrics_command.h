@@ -6,6 +6,6 @@
 #include "vxconfigd/cmd/cli/tool_run.h"
 
 /* Prints the metrics, or replaces the file of --output in one step. Returns the exit code. */
-int metrics_command_run(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int metrics_command_run(const struct tool_io *io, const struct command *command);
 
 #endif

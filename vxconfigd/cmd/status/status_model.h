@@ -29,7 +29,7 @@ void status_add_problems(struct json_object *model);
 /* Returns the item of that node, or NULL. */
 const struct json_object *status_node(const struct json_object *model, const char *name);
 /* Returns the exit code of a monitoring plugin for a health or a severity: 0 to 3. */
-int status_code(const char *health);
+[[nodiscard]] int status_code(const char *health);
 /* Returns a flag for each disk of the group: no member can access it. The caller frees them. */
 bool *status_failed_disks(const Vx__GroupInfo *info);
 /* Returns availability_of_volumes() without the disks that no member can access. */

@@ -295,9 +295,8 @@ static bool cache_is_healthy(const struct json_object *cache)
 	return !fact_is(cache, "state", "full") && !fact_is(cache, "state", "low");
 }
 
-static bool always(const struct json_object *item)
+static bool always(const struct json_object *)
 {
-	(void)item;
 	return true;
 }
 

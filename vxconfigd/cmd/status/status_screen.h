@@ -3,7 +3,6 @@
 #ifndef VX_CMD_STATUS_SCREEN_H
 #define VX_CMD_STATUS_SCREEN_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 struct json_object;

@@ -4,7 +4,6 @@
 #define VX_CMD_STATUS_SOURCE_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/limits.h"

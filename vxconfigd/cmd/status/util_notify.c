@@ -222,8 +222,8 @@ static int check_access(const struct tool_io *io, struct status_source *source,
 	return 0;
 }
 
-static int watch_run(const struct tool_io *io, struct watch *watch, uint32_t timeout_s,
-		     uint32_t capacity)
+[[nodiscard]] static int watch_run(const struct tool_io *io, struct watch *watch,
+				   uint32_t timeout_s, uint32_t capacity)
 {
 	const struct command *command = watch->command;
 	const char *hook_dir = command_argument(command, "hook-dir");

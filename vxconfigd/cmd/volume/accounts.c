@@ -4,7 +4,6 @@
 
 #include <grp.h>
 #include <pwd.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "vxconfigd/cmd/cli/complain.h"

@@ -11,6 +11,6 @@
 #include "vxha.pb-c.h"
 
 /* Returns 0, or the exit code after a message on err. A number needs no account. */
-int accounts_check(const Vx__Request *request, FILE *err);
+[[nodiscard]] int accounts_check(const Vx__Request *request, FILE *err);
 
 #endif

@@ -182,12 +182,11 @@ int assist_list_tags(const struct tool_io *io, const struct command *command)
 
 /* ---- sizes ---- */
 
-int assist_show_size(const struct command *command, const Vx__Reply *reply, FILE *out, FILE *err)
+int assist_show_size(const struct command *command, const Vx__Reply *reply, FILE *out, FILE *)
 {
 	const Vx__Request *request = command_request(command);
 	bool grows = strcmp(request->verb, "maxgrow") == 0;
 
-	(void)err;
 	tool_print_lines(reply, out);
 	if (command_has(command, "json")) {
 		struct json_object *object = json_object_new_object();

@@ -6,10 +6,11 @@
 #include "vxconfigd/cmd/cli/tool_run.h"
 
 /* help [TOPIC] */
-int assist_help(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int assist_help(const struct tool_io *io, const struct command *command);
 /* listtag [VOLUME ...], and list tag=NAME[=VALUE] */
-int assist_list_tags(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int assist_list_tags(const struct tool_io *io, const struct command *command);
 /* Prints the reply to maxsize or maxgrow. */
-int assist_show_size(const struct command *command, const Vx__Reply *reply, FILE *out, FILE *err);
+[[nodiscard]] int assist_show_size(const struct command *command, const Vx__Reply *reply, FILE *out,
+				   FILE *err);
 
 #endif

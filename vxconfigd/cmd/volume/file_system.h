@@ -4,7 +4,6 @@
 #define VX_CMD_FILE_SYSTEM_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/limits.h"
@@ -37,7 +36,7 @@ void file_system_find_mount(struct file_system *fs);
  * Reads the type of a file system that is not mounted. Returns 0, -EBUSY if the kernel has claimed
  * the device, or another -errno.
  */
-int file_system_probe(struct file_system *fs);
+[[nodiscard]] int file_system_probe(struct file_system *fs);
 
 /* Returns the estimated minimum length of an ext4 in sectors, or 0 if resize2fs gives none. */
 uint64_t file_system_minimum_sectors(const struct file_system *fs);
@@ -56,6 +55,6 @@ bool file_system_find_tool(const char *name, char *out_path);
  * system, so neither Ctrl-C nor the death of the caller may reach it. Returns its exit status, or
  * -1. out_output (FILE_SYSTEM_OUTPUT_MAX) gets the end of its output, as one line.
  */
-int file_system_run(const char *const *argv, char *out_output);
+[[nodiscard]] int file_system_run(const char *const *argv, char *out_output);
 
 #endif

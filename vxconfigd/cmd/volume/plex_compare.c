@@ -160,7 +160,7 @@ static enum outcome comparison_run(struct comparison *comparison)
 	return OUTCOME_EQUAL;
 }
 
-static int comparison_commit(const struct comparison *comparison)
+[[nodiscard]] static int comparison_commit(const struct comparison *comparison)
 {
 	char *operand[] = { "clean", comparison->vol->name, comparison->source->name };
 	char *flag = "o:equal";

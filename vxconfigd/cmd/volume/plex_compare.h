@@ -10,8 +10,8 @@
  * become up to date. Returns 0 if the volume waits for no choice afterwards, and otherwise an exit
  * code, after a message. typed is the user's request, for the name of the utility and the audit.
  */
-int plex_compare_undecided(const struct tool_io *io, const Vx__Request *typed, const char *group,
-			   const char *volume);
+[[nodiscard]] int plex_compare_undecided(const struct tool_io *io, const Vx__Request *typed,
+					 const char *group, const char *volume);
 
 /* Returns true if the volume or one of its subvolumes is undecided. */
 bool volume_needs_comparison(const Vx__Config *config, const char *volume);

@@ -9,7 +9,7 @@
  * Asks for the source, after a verification that has left differences. If it was to repair them,
  * this also shows what each plex has in the first block that still differs. Returns the exit code.
  */
-int plex_versions_ask(const struct tool_io *io, const Vx__Request *request,
-		      const Vx__Verified *verified);
+[[nodiscard]] int plex_versions_ask(const struct tool_io *io, const Vx__Request *request,
+				    const Vx__Verified *verified);
 
 #endif

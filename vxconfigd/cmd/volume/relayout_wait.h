@@ -6,6 +6,6 @@
 #include "vxconfigd/cmd/cli/tool_run.h"
 
 /* Runs a command whose first operand is the volume. Returns the exit code. */
-int relayout_command(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int relayout_command(const struct tool_io *io, const struct command *command);
 
 #endif

@@ -10,6 +10,6 @@
 #include "vxconfigd/cmd/cli/tool_run.h"
 
 /* Runs a command line of vxresize, and returns its exit code. */
-int resize_run(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int resize_run(const struct tool_io *io, const struct command *command);
 
 #endif

@@ -6,6 +6,6 @@
 #include "vxconfigd/cmd/cli/tool_run.h"
 
 /* Returns the exit code of the first verification that failed or found a mismatch. */
-int scrub_run(const struct tool_io *io, const struct command *command);
+[[nodiscard]] int scrub_run(const struct tool_io *io, const struct command *command);
 
 #endif

@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_GROUP_CLONE_H
 #define VX_VXCONFIGD_METADATA_GROUP_CLONE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_GROUP_GROUP_MOVE_H
 #define VX_VXCONFIGD_METADATA_GROUP_GROUP_MOVE_H
 
-#include <stdbool.h>
-
 #include "base/limits.h"
 #include "vxha.pb-c.h"
 

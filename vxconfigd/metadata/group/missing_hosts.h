@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_GROUP_MISSING_HOSTS_H
 #define VX_VXCONFIGD_METADATA_GROUP_MISSING_HOSTS_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 typedef bool disk_test_fn(void *ctx, const char *diskid);

@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_PLACEMENT_HOSTS_H
 #define VX_VXCONFIGD_METADATA_PLACEMENT_HOSTS_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 /* A group that gets an exported disk from another group has fss from then on. */

@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_PARTITION_CHOICE_H
 #define VX_VXCONFIGD_METADATA_PARTITION_CHOICE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_RECORD_DISK_TAGS_H
 #define VX_VXCONFIGD_METADATA_RECORD_DISK_TAGS_H
 
-#include <stdbool.h>
-
 #include "base/model/backup_tags.h"
 #include "vxha.pb-c.h"
 

@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_RECORD_FREED_H
 #define VX_VXCONFIGD_METADATA_RECORD_FREED_H
 
-#include <stdbool.h>
-
 #include "base/model/record_list.h"
 #include "vxha.pb-c.h"
 

@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_RECORD_LAYOUT_CHECK_H
 #define VX_VXCONFIGD_METADATA_RECORD_LAYOUT_CHECK_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 /* Returns true if the subdisks, sorted by column and offset, and the state fit a temporary plex. */

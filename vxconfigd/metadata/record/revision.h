@@ -10,7 +10,6 @@
 #ifndef VX_VXCONFIGD_METADATA_RECORD_REVISION_H
 #define VX_VXCONFIGD_METADATA_RECORD_REVISION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "vxconfigd/metadata/record/owner_index.h"
@@ -21,8 +20,8 @@
 Vx__Config *revision_create(const Vx__Config *base);
 
 /* Does config_replay() on the revision, and leaves the base as it is. */
-int revision_replay(Vx__Config *revision, const Vx__Config *base, const Vx__Delta *delta,
-		    char *out_reason);
+[[nodiscard]] int revision_replay(Vx__Config *revision, const Vx__Config *base,
+				  const Vx__Delta *delta, char *out_reason);
 
 /*
  * Returns true if only states or attributes of volumes without layers and of their plexes differ.
@@ -34,8 +33,8 @@ bool revision_is_local(const Vx__Config *revision, const Vx__Config *base);
  * Returns what config_check() returns for the revision, provided that the base passes it. Of a
  * local revision it examines only the changed volumes. The index is that of the base.
  */
-int revision_check(const Vx__Config *revision, const Vx__Config *base,
-		   const struct owner_index *index, char *out_reason);
+[[nodiscard]] int revision_check(const Vx__Config *revision, const Vx__Config *base,
+				 const struct owner_index *index, char *out_reason);
 
 /* Frees config, but for the records that survivor has too. Either may be the base, or NULL. */
 void revision_free(Vx__Config *config, const Vx__Config *survivor);

@@ -6,8 +6,6 @@
 #ifndef VX_VXCONFIGD_METADATA_SNAPSHOT_CHECKPOINT_H
 #define VX_VXCONFIGD_METADATA_SNAPSHOT_CHECKPOINT_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 #define CHECKPOINT_TEXT_SIZE 200

@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_SNAPSHOT_FILL_TASK_H
 #define VX_VXCONFIGD_METADATA_SNAPSHOT_FILL_TASK_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 #define FILL_TASK_TYPE "SNAPSYNC"

@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_SNAPSHOT_RESUME_H
 #define VX_VXCONFIGD_METADATA_SNAPSHOT_RESUME_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 /*

@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_SNAPSHOT_SNAPSHOT_H
 #define VX_VXCONFIGD_METADATA_SNAPSHOT_SNAPSHOT_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 /* Returns the volume of which vol is a snapshot, or NULL. */

@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_VOLUME_FAILURE_DOMAIN_H
 #define VX_VXCONFIGD_METADATA_VOLUME_FAILURE_DOMAIN_H
 
-#include <stdbool.h>
-
 #include "base/model/volume.h"
 
 struct domain_rule {

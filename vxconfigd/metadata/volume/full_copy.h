@@ -6,7 +6,6 @@
 #ifndef VX_VXCONFIGD_METADATA_VOLUME_FULL_COPY_H
 #define VX_VXCONFIGD_METADATA_VOLUME_FULL_COPY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "vxha.pb-c.h"
@@ -36,7 +35,7 @@
 	X(MOVED, 17, "the volume has moved to another group without change maps") \
 	X(CONFIG_RESTORED, 18, "the volume was made from a description or a configuration backup")
 
-enum full_copy_cause {
+enum full_copy_cause : uint32_t {
 	FULL_COPY_NONE = 0, /* Only the changes are copied. */
 #define FULL_COPY_ENUM(name, number, text) FULL_COPY_##name = (number),
 	FULL_COPY_CAUSES(FULL_COPY_ENUM)

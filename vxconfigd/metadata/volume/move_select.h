@@ -6,8 +6,6 @@
 #ifndef VX_VXCONFIGD_METADATA_VOLUME_MOVE_SELECT_H
 #define VX_VXCONFIGD_METADATA_VOLUME_MOVE_SELECT_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 /* request is one of vxevac, vxassist move, vxunreloc and vxsd mv, with at least one operand. */

@@ -9,7 +9,6 @@
 #ifndef VX_VXCONFIGD_METADATA_VOLUME_MOVES_H
 #define VX_VXCONFIGD_METADATA_VOLUME_MOVES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

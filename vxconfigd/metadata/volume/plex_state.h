@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_VOLUME_PLEX_STATE_H
 #define VX_VXCONFIGD_METADATA_VOLUME_PLEX_STATE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/model/volume.h"

@@ -6,7 +6,6 @@
 #ifndef VX_VXCONFIGD_METADATA_VOLUME_REATTACH_H
 #define VX_VXCONFIGD_METADATA_VOLUME_REATTACH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "vxconfigd/format/heartbeat.h"

@@ -3,7 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_VOLUME_RELAYOUT_H
 #define VX_VXCONFIGD_METADATA_VOLUME_RELAYOUT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "vxha.pb-c.h"

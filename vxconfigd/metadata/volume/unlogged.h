@@ -3,8 +3,6 @@
 #ifndef VX_VXCONFIGD_METADATA_VOLUME_UNLOGGED_H
 #define VX_VXCONFIGD_METADATA_VOLUME_UNLOGGED_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 #define UNLOGGED_TEXT_SIZE 160

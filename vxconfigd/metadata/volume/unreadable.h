@@ -10,7 +10,8 @@
  * Lists the range in every plex of the volume that takes I/O, or takes it off their lists. Returns
  * 0, -VX_E_STALE if nothing changes, or -VX_E_FULL.
  */
-int unreadable_change(Vx__Config *config, uint64_t vol_rid, struct sector_range range, bool lists);
+[[nodiscard]] int unreadable_change(Vx__Config *config, uint64_t vol_rid, struct sector_range range,
+				    bool lists);
 /* A plex that is being attached gets the list of its source, and no list outgrows its plex. */
 void unreadable_follow(Vx__Config *config);
 /* Returns true, and its first sector, if the change lists a further block in the volume. */

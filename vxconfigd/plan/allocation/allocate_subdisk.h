@@ -17,8 +17,8 @@ struct allocate_subdisk {
  * Returns 0 and the extents in order (free() them), or -VX_E_NOSPACE with a text in out_reason
  * (VX_REASON_MAX).
  */
-int allocate_subdisk(const Vx__Config *config, const struct allocate_subdisk *want,
-		     struct allocate_column *out_place, char *out_reason);
+[[nodiscard]] int allocate_subdisk(const Vx__Config *config, const struct allocate_subdisk *want,
+				   struct allocate_column *out_place, char *out_reason);
 
 /* Returns how many subdisks may take the place of sd before its plex has too many. */
 size_t allocate_subdisk_pieces_max(const Vx__Config *config, const Vx__Sd *sd);

@@ -11,6 +11,6 @@ const char *plan_attr_mirror(const struct plan_work *work);
  * Records the tag for a volume and its subvolumes; NULL changes nothing. Without -f it refuses a
  * tag that the present mirrors do not obey.
  */
-int plan_mirror_across(struct plan_work *work, Vx__Vol *vol, const char *tag);
+[[nodiscard]] int plan_mirror_across(struct plan_work *work, Vx__Vol *vol, const char *tag);
 
 #endif

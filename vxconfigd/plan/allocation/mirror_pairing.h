@@ -6,7 +6,6 @@
 #ifndef VX_VXCONFIGD_PLAN_MIRROR_PAIRING_H
 #define VX_VXCONFIGD_PLAN_MIRROR_PAIRING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "vxha.pb-c.h"

@@ -6,7 +6,6 @@
 #ifndef VX_VXCONFIGD_PLAN_MIRROR_RULE_H
 #define VX_VXCONFIGD_PLAN_MIRROR_RULE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "vxconfigd/metadata/volume/failure_domain.h"

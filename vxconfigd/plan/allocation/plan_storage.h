@@ -10,7 +10,8 @@
  * (VX_DISKS_MAX) with the named disks in their order, or with the ordinary ones if none is named,
  * less the excluded ones. A count of 0 stands for all ordinary disks. Returns 0 or a message.
  */
-int plan_storage_read(struct plan_work *work, size_t first, uint64_t *out_rid, size_t *out_count);
+[[nodiscard]] int plan_storage_read(struct plan_work *work, size_t first, uint64_t *out_rid,
+				    size_t *out_count);
 /* Returns true if the disk's host is away, or if the master can access no disk of its site. */
 bool plan_disk_is_in_missing_domain(const struct plan_work *work, const Vx__Dm *dm);
 

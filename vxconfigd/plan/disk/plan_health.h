@@ -11,10 +11,11 @@
 
 /* Returns true if the report changes the disk's record: a graver reason replaces a lesser one. */
 bool disk_failing_reason_changes(const Vx__Dm *dm, uint64_t failing_reason, bool is_over);
-int plan_disk_failing_reason(const Vx__Config *config, uint64_t dm_rid, uint64_t failing_reason,
-			     bool is_over, struct plan **out_plan);
+[[nodiscard]] int plan_disk_failing_reason(const Vx__Config *config, uint64_t dm_rid,
+					   uint64_t failing_reason, bool is_over,
+					   struct plan **out_plan);
 /* Lists the range, or takes it off the list. It may also return -VX_E_FULL. */
-int plan_unreadable(const Vx__Config *config, uint64_t vol_rid, struct sector_range range,
-		    bool lists, struct plan **out_plan);
+[[nodiscard]] int plan_unreadable(const Vx__Config *config, uint64_t vol_rid,
+				  struct sector_range range, bool lists, struct plan **out_plan);
 
 #endif

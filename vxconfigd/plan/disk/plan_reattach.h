@@ -12,11 +12,11 @@
  * Plans the reattach of those of the plexes that have failed and can be attached now. Returns 0, or
  * -VX_E_STALE if there is none.
  */
-int plan_reattach(const Vx__Config *config, const struct plan_env *env, const uint64_t *plex_rid,
-		  size_t count, struct plan **out_plan);
+[[nodiscard]] int plan_reattach(const Vx__Config *config, const struct plan_env *env,
+				const uint64_t *plex_rid, size_t count, struct plan **out_plan);
 
 /* Plans detaches_mark(). Returns 0, or -VX_E_STALE if that would change nothing. */
-int plan_mark_detaches(const Vx__Config *config, struct plan **out_plan);
+[[nodiscard]] int plan_mark_detaches(const Vx__Config *config, struct plan **out_plan);
 
 /* A heartbeat for a subdisk. It is valid while the plex is as it was when the master asked. */
 struct subdisk_proof {
@@ -25,7 +25,7 @@ struct subdisk_proof {
 };
 
 /* Plans to record the proofs that still hold (V78). Returns 0, or -VX_E_STALE if none does. */
-int plan_record_proofs(const Vx__Config *config, const struct subdisk_proof *proof, size_t count,
-		       struct plan **out_plan);
+[[nodiscard]] int plan_record_proofs(const Vx__Config *config, const struct subdisk_proof *proof,
+				     size_t count, struct plan **out_plan);
 
 #endif

@@ -25,8 +25,8 @@ struct relocate_result {
  * reads the disks and setback. Returns 0 and a plan for as many plexes as can be
  * rebuilt, or -VX_E_STALE if none can. Fills in *out_result in both cases.
  */
-int plan_relocate(const Vx__Config *config, const struct plan_env *env,
-		  const struct relocate_disks *disks, struct plan **out_plan,
-		  struct relocate_result *out_result);
+[[nodiscard]] int plan_relocate(const Vx__Config *config, const struct plan_env *env,
+				const struct relocate_disks *disks, struct plan **out_plan,
+				struct relocate_result *out_result);
 
 #endif

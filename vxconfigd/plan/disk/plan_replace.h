@@ -6,9 +6,9 @@
 #include "vxconfigd/plan/work/plan_work.h"
 
 /* vxdg -k rmdisk */
-int plan_replace_remove(struct plan_work *work);
+[[nodiscard]] int plan_replace_remove(struct plan_work *work);
 /* vxdg -k adddisk */
-int plan_replace_add(struct plan_work *work);
+[[nodiscard]] int plan_replace_add(struct plan_work *work);
 /* Returns a plan that changes no record, and writes a checkpoint to every config copy (D23). */
 struct plan *plan_replace_checkpoint(const Vx__Config *config);
 

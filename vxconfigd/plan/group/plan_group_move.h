@@ -17,11 +17,12 @@ struct group_move_groups {
  * Plans one step. The result depends on nothing but the arguments, so every member computes it.
  * Returns 0, or the error of the message that it adds to reply.
  */
-int plan_group_move_step(const struct group_move_groups *groups, const Vx__GroupMoveStep *step,
-			 struct plan **out_plan, Vx__Reply *reply);
+[[nodiscard]] int plan_group_move_step(const struct group_move_groups *groups,
+				       const Vx__GroupMoveStep *step, struct plan **out_plan,
+				       Vx__Reply *reply);
 /* Plans the steps from the source's present phase until the target has the disks, on copies. */
-int plan_group_move_rehearse(const struct group_move_groups *groups, const Vx__GroupMoveStep *step,
-			     Vx__Reply *reply);
+[[nodiscard]] int plan_group_move_rehearse(const struct group_move_groups *groups,
+					   const Vx__GroupMoveStep *step, Vx__Reply *reply);
 
 /* ---- plan_group_move_begin.c ---- */
 
@@ -29,9 +30,11 @@ int plan_group_move_rehearse(const struct group_move_groups *groups, const Vx__G
  * Checks vxdg split, join or move, and makes step its first one. The caller has filled in
  * step->missing. Returns 0, or the error of the message that it adds to reply.
  */
-int plan_group_move_begin(const struct group_move_groups *groups, const Vx__Request *request,
-			  const struct plan_env *env, Vx__GroupMoveStep *step, Vx__Reply *reply);
+[[nodiscard]] int plan_group_move_begin(const struct group_move_groups *groups,
+					const Vx__Request *request, const struct plan_env *env,
+					Vx__GroupMoveStep *step, Vx__Reply *reply);
 /* vxdg listmove: adds a group with the records that would move to reply. */
-int query_group_move_list(const Vx__Config *source, const Vx__Request *request, Vx__Reply *reply);
+[[nodiscard]] int query_group_move_list(const Vx__Config *source, const Vx__Request *request,
+					Vx__Reply *reply);
 
 #endif

@@ -200,7 +200,7 @@ static int step_leave(struct step_work *job)
 
 /* ---- the target's steps ---- */
 
-static int step_store(struct step_work *job)
+[[nodiscard]] static int step_store(struct step_work *job)
 {
 	Vx__Config *staged = staged_of_source(job);
 

@@ -3,15 +3,14 @@
 #ifndef VX_VXCONFIGD_PLAN_RESTORE_CONFIG_H
 #define VX_VXCONFIGD_PLAN_RESTORE_CONFIG_H
 
-#include <stdbool.h>
-
 #include "vxha.pb-c.h"
 
 /*
  * Returns 0 and exactly the configuration that was saved, or -VX_E_INVAL with a text in out_reason
  * (VX_REASON_MAX). The caller frees *out_config with proto_free().
  */
-int restore_config_read(const Vx__Description *backup, Vx__Config **out_config, char *out_reason);
+[[nodiscard]] int restore_config_read(const Vx__Description *backup, Vx__Config **out_config,
+				      char *out_reason);
 
 /*
  * Drops unfinished moves, and stops the volumes so that their start resynchronizes them (V83).

@@ -14,15 +14,16 @@
 void plan_link_add(struct plan_work *work, Vx__Vol *vol, Vx__LinkKind kind, const Vx__Vol *source);
 void plan_link_remove(struct plan_work *work, Vx__Vol *vol);
 /* Refuses a volume that has a link, and says what to do about that. */
-int plan_check_unlinked(struct plan_work *work, const Vx__Vol *vol);
-int plan_check_valid(struct plan_work *work, const Vx__Vol *vol);
+[[nodiscard]] int plan_check_unlinked(struct plan_work *work, const Vx__Vol *vol);
+[[nodiscard]] int plan_check_valid(struct plan_work *work, const Vx__Vol *vol);
 /*
  * Call this after a planner. It refuses what no option may do to a link (V138), removes the stores
  * that no link uses, and keeps Vol.linked.
  */
-int plan_links_finish(struct plan_work *work);
+[[nodiscard]] int plan_links_finish(struct plan_work *work);
 /* V138: refuses a plan that loses a link or stops what it needs. Call it after config_follow(). */
-int plan_links_guard(struct plan_work *work, const Vx__Config *before, bool is_forced);
+[[nodiscard]] int plan_links_guard(struct plan_work *work, const Vx__Config *before,
+				   bool is_forced);
 
 /* ---- plan_store.c ---- */
 
@@ -36,18 +37,19 @@ struct store_want {
 };
 
 /* Makes the volume of a store, which is not formatted yet. */
-int plan_store_add(struct plan_work *work, const struct store_want *want, Vx__Vol **out_vol);
+[[nodiscard]] int plan_store_add(struct plan_work *work, const struct store_want *want,
+				 Vx__Vol **out_vol);
 /* Makes the map volume of the volume's link. */
-int plan_link_add_map(struct plan_work *work, Vx__Vol *vol);
+[[nodiscard]] int plan_link_add_map(struct plan_work *work, Vx__Vol *vol);
 /* Makes the volume a store, or empties its table. */
 void plan_store_format(struct plan_work *work, Vx__Vol *vol);
 
 /* ---- plan_cache.c ---- */
 
-int plan_find_cache(struct plan_work *work, const char *name, Vx__Vol **out_vol);
+[[nodiscard]] int plan_find_cache(struct plan_work *work, const char *name, Vx__Vol **out_vol);
 /* Makes a cache for one snapshot, with a new volume. */
-int plan_cache_add_implicit(struct plan_work *work, const char *snapshot, struct store_want want,
-			    Vx__Vol **out_vol);
+[[nodiscard]] int plan_cache_add_implicit(struct plan_work *work, const char *snapshot,
+					  struct store_want want, Vx__Vol **out_vol);
 
 /* ---- plan_instant.c ---- */
 
@@ -58,9 +60,9 @@ struct tuple {
 	char *snapvol, *cache, *cachesize, *autogrow, *ncachemirror, *syncing, *alloc;
 };
 
-int plan_instant_make(struct plan_work *work, const struct tuple *tuple);
-int plan_instant_restore(struct plan_work *work, Vx__Vol *origin, Vx__Vol *snapshot);
+[[nodiscard]] int plan_instant_make(struct plan_work *work, const struct tuple *tuple);
+[[nodiscard]] int plan_instant_restore(struct plan_work *work, Vx__Vol *origin, Vx__Vol *snapshot);
 /* vxsnap dis of a volume that has a link. */
-int plan_instant_dissociate(struct plan_work *work, Vx__Vol *vol);
+[[nodiscard]] int plan_instant_dissociate(struct plan_work *work, Vx__Vol *vol);
 
 #endif

@@ -20,7 +20,7 @@ const Vx__Plex *snapshot_find_unfinished(const Vx__Config *config);
 Vx__Request *snapshot_last_step(const Vx__Config *config);
 
 /* Finds a volume that can have snapshots. Returns 0 or a message's error. */
-int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_vol);
+[[nodiscard]] int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_vol);
 /*
  * Adds up to count log plexes to the volume, on the named disks if they have room, and else on
  * any. Returns false if there is no room for a log.
@@ -28,7 +28,8 @@ int plan_snapshot_find(struct plan_work *work, const char *name, Vx__Vol **out_v
 bool plan_snapshot_add_logs(struct plan_work *work, Vx__Vol *vol, unsigned int count, char **disk,
 			    size_t disk_count);
 /* Gives a new snapshot the settings that the command names, and else those of its origin. */
-int plan_snapshot_settings(struct plan_work *work, Vx__Vol *vol, const Vx__Vol *origin);
+[[nodiscard]] int plan_snapshot_settings(struct plan_work *work, Vx__Vol *vol,
+					 const Vx__Vol *origin);
 /* Removes the log plexes that were added for snapshots. */
 void plan_snapshot_remove_logs(struct plan_work *work, Vx__Vol *vol);
 /* Adds the warning that bringing a snapshot of the volume back will copy all of it. */

@@ -92,8 +92,8 @@ static bool place_without_rule(const struct plan_work *work, const struct store_
 	return plan_layout_place(work->after, &loose, want->len, out_allocation, out_reason) == 0;
 }
 
-static int store_place(struct plan_work *work, const struct store_want *want, struct layout *layout,
-		       struct allocation **out_allocation)
+[[nodiscard]] static int store_place(struct plan_work *work, const struct store_want *want,
+				     struct layout *layout, struct allocation **out_allocation)
 {
 	const Vx__Config *config = work->after;
 	const Vx__Vol *owner = want->owner;

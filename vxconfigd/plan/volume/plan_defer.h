@@ -9,7 +9,7 @@
  * Detaches the new plexes in missing domains, as after a failure, so that the master attaches them
  * when their disks are back. Returns 0, or the error of a message if a volume has no other data.
  */
-int plan_defer_missing(struct plan_work *work);
+[[nodiscard]] int plan_defer_missing(struct plan_work *work);
 /* Warns that the new space of this detached plex has no data yet, if its site or host is why. */
 void plan_defer_warn(struct plan_work *work, const Vx__Plex *plex);
 

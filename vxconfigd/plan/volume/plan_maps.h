@@ -12,12 +12,13 @@
  * Gives change maps to the logs that the plan initializes. Call it after the verb's planner.
  * Returns 0, or the error of a message if a resize would put the maps of blank space at risk.
  */
-int plan_maps_finish(struct plan_work *work);
+[[nodiscard]] int plan_maps_finish(struct plan_work *work);
 
 /* Returns true if a volume with a log in use lacks change maps. */
 bool maps_are_wanted(const Vx__Config *config);
 /* Converts the logs of some such volumes. Returns 0, or -VX_E_STALE if none can be converted. */
-int plan_maps_convert(const Vx__Config *config, const struct plan_env *env, struct plan **out_plan);
+[[nodiscard]] int plan_maps_convert(const Vx__Config *config, const struct plan_env *env,
+				    struct plan **out_plan);
 
 /*
  * V176: lengthens the logs of a started volume with change maps, which the caller suspends. Returns

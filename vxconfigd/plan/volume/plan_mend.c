@@ -60,9 +60,8 @@ static int mend_off(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
 }
 
 /* V89: failures of its disks were not recorded meanwhile, so its next attach copies everything. */
-static int mend_on(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex)
+static int mend_on(struct plan_work *work, Vx__Vol *, Vx__Plex *plex)
 {
-	(void)vol;
 	if (!plex_is_offline(plex)) {
 		return plan_say(work, BUILD_REFUSED, plex->name, "is not offline");
 	}

@@ -6,6 +6,6 @@
 #include "vxconfigd/plan/work/plan_work.h"
 
 /* Refuses a plex that does not belong to the volume of --volume, if the request has that option. */
-int plan_check_plex_volume(struct plan_work *work, const Vx__Plex *plex);
+[[nodiscard]] int plan_check_plex_volume(struct plan_work *work, const Vx__Plex *plex);
 
 #endif

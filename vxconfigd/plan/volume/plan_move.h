@@ -7,7 +7,7 @@
 #include "vxconfigd/plan/work/plan_work.h"
 
 /* Returns 0 if the subdisk, a record of work->after, can be moved now. Else it adds a message. */
-int plan_move_check(struct plan_work *work, const Vx__Sd *sd);
+[[nodiscard]] int plan_move_check(struct plan_work *work, const Vx__Sd *sd);
 
 /* Returns true if the extent is inside its disk, and no subdisk overlaps it. */
 bool plan_move_is_free(const Vx__Config *config, const struct allocate_extent *extent);
@@ -19,7 +19,8 @@ bool plan_move_is_free(const Vx__Config *config, const struct allocate_extent *e
  * A plex in state IOFAIL has nothing worth copying. There the new subdisks replace sd at once,
  * which frees that record, and the plex stays detached.
  */
-int plan_move_subdisk(struct plan_work *work, const Vx__Sd *sd, const struct allocate_extent *to,
-		      size_t count, Vx__Sd **out_new);
+[[nodiscard]] int plan_move_subdisk(struct plan_work *work, const Vx__Sd *sd,
+				    const struct allocate_extent *to, size_t count,
+				    Vx__Sd **out_new);
 
 #endif

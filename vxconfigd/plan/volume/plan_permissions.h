@@ -9,9 +9,9 @@
  * Stores in the volume those of the three attributes that the request has. Names are stored as
  * typed, because each node resolves them by itself. Returns 0, or the error of the added message.
  */
-int plan_permissions(struct plan_work *work, Vx__Vol *vol);
+[[nodiscard]] int plan_permissions(struct plan_work *work, Vx__Vol *vol);
 
 /* Plans vxedit set. */
-int plan_permissions_set(struct plan_work *work);
+[[nodiscard]] int plan_permissions_set(struct plan_work *work);
 
 #endif

@@ -19,10 +19,11 @@ void volume_set_site_flags(Vx__Config *config, const Vx__Vol *vol, bool allsites
 void plan_site_check_kept(struct plan_work *work, Vx__Vol *vol);
 /* Sets the flags if it has the mirrors. This and the next two return 0 or the error of a message.
  */
-int plan_site_bind(struct plan_work *work, Vx__Vol *vol, bool allsites, bool siteconsistent);
+[[nodiscard]] int plan_site_bind(struct plan_work *work, Vx__Vol *vol, bool allsites,
+				 bool siteconsistent);
 /* These apply the attributes of vxvol set and of vxdg set. */
-int plan_site_set_volume(struct plan_work *work, Vx__Vol *vol);
-int plan_site_set_group(struct plan_work *work);
+[[nodiscard]] int plan_site_set_volume(struct plan_work *work, Vx__Vol *vol);
+[[nodiscard]] int plan_site_set_group(struct plan_work *work);
 
 /* ---- plan_site_guard.c: what sites mean for all other plans ---- */
 
@@ -30,8 +31,8 @@ int plan_site_set_group(struct plan_work *work);
 bool plan_site_holds(const struct plan_work *work, const Vx__Plex *plex, char *out_why);
 bool plan_site_is_offline(const struct plan_work *work, const Vx__Plex *plex);
 /* Call this before an attach. It begins the recovery of the plex's detached site, or refuses. */
-int plan_site_return(struct plan_work *work, const Vx__Plex *plex);
+[[nodiscard]] int plan_site_return(struct plan_work *work, const Vx__Plex *plex);
 /* V150: refuses a command that takes a mirror from a site. Call it before config_follow(). */
-int plan_sites_guard(struct plan_work *work);
+[[nodiscard]] int plan_sites_guard(struct plan_work *work);
 
 #endif

@@ -9,17 +9,18 @@
 #include "vxconfigd/plan/work/plan_work.h"
 
 /* Refuses a volume that has no data plex. */
-int plan_check_has_plex(struct plan_work *work, const Vx__Vol *vol);
+[[nodiscard]] int plan_check_has_plex(struct plan_work *work, const Vx__Vol *vol);
 
 /* Returns true if vxplex att only associates plexes with the volume. */
 bool volume_only_associates(const Vx__Vol *vol);
 /* V157: the plex is dissociated, or a detached one of the volume. Nothing is copied. */
-int plan_stopped_associate(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex);
+[[nodiscard]] int plan_stopped_associate(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex);
 
 /* V158: dissociates a data plex although no other plex of its volume is up to date. */
-int plan_stopped_dissociate_last(struct plan_work *work, Vx__Vol *vol, Vx__Plex *plex);
+[[nodiscard]] int plan_stopped_dissociate_last(struct plan_work *work, Vx__Vol *vol,
+					       Vx__Plex *plex);
 
 /* V159: changes the length in the volume's record, and leaves the plexes as they are. */
-int plan_stopped_set_length(struct plan_work *work, Vx__Vol *vol, const char *text);
+[[nodiscard]] int plan_stopped_set_length(struct plan_work *work, Vx__Vol *vol, const char *text);
 
 #endif

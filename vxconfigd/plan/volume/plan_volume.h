@@ -18,7 +18,8 @@ void volume_guid(const uint8_t *random, size_t serial, char *out);
 /* Finds a free name for that column of a layered volume. out has VX_NAME_MAX + 1 bytes. */
 void subvolume_name(const Vx__Config *config, const char *upper, uint32_t column, char *out);
 /* Adds a volume that is not layered at those places. Returns 0 or the error of a message. */
-int plan_volume_add_placed(struct plan_work *work, const char *name, uint64_t len,
-			   const struct layout *layout, const struct allocation *allocation);
+[[nodiscard]] int plan_volume_add_placed(struct plan_work *work, const char *name, uint64_t len,
+					 const struct layout *layout,
+					 const struct allocation *allocation);
 
 #endif

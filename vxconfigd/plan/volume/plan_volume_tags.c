@@ -53,7 +53,8 @@ static void tags_make_room(struct plan_work *work, Vx__Vol *vol, const char *nam
 		  vol->name, VX_TAGS_MAX, dropped);
 }
 
-static int tag_store(struct plan_work *work, Vx__Vol *vol, const char *word, const char *fallback)
+[[nodiscard]] static int tag_store(struct plan_work *work, Vx__Vol *vol, const char *word,
+				   const char *fallback)
 {
 	struct typed_tag tag;
 	int error = tag_read(work, word, &tag);

@@ -6,8 +6,8 @@
 #include "vxconfigd/plan/work/plan_work.h"
 
 /* Refuses an invalid name or value of a tag, also of a disk's. value may be NULL. */
-int plan_check_tag(struct plan_work *work, const char *name, const char *value);
+[[nodiscard]] int plan_check_tag(struct plan_work *work, const char *name, const char *value);
 /* Gives a new volume the tags of the attribute tag=NAME[=VALUE][,...]. */
-int plan_volume_tags_initial(struct plan_work *work, Vx__Vol *vol);
+[[nodiscard]] int plan_volume_tags_initial(struct plan_work *work, Vx__Vol *vol);
 
 #endif

@@ -6,10 +6,10 @@
 #include "vxconfigd/plan/work/plan_work.h"
 
 /* Makes vxiod zero a volume that this plan starts. Returns 0 or the error of a message. */
-int plan_zero_begin(struct plan_work *work, Vx__Vol *vol);
+[[nodiscard]] int plan_zero_begin(struct plan_work *work, Vx__Vol *vol);
 
 /* Refuses a change that would take a plex or data from or to a volume that is being zeroed. */
-int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol);
+[[nodiscard]] int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol);
 
 /*
  * Ends the zeroing of the volume if its number is among those that vxiod reported, and that of a
@@ -21,8 +21,8 @@ bool plan_zero_finish(Vx__Config *config, Vx__Vol *vol, const uint64_t *reported
  */
 void plan_zero_add_logs(struct plan_work *work);
 /* Records what is to be zeroed of the space that the plan gives volumes. Their maps are final. */
-int plan_zero_new_space(struct plan_work *work);
+[[nodiscard]] int plan_zero_new_space(struct plan_work *work);
 /* V243: refuses a change that takes the maps from a volume with blank space, unless it has -f. */
-int plan_zero_check_maps(struct plan_work *work);
+[[nodiscard]] int plan_zero_check_maps(struct plan_work *work);
 
 #endif

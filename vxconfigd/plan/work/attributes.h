@@ -27,11 +27,12 @@ static inline unsigned int value_or(const struct value *value, unsigned int fall
 /* Each of these returns 0, or the error of the message that it adds to the reply. */
 
 /* Refuses an attribute that the verb does not take. */
-int attributes_check(const struct verb *verb, const Vx__Request *request, Vx__Reply *reply);
+[[nodiscard]] int attributes_check(const struct verb *verb, const Vx__Request *request,
+				   Vx__Reply *reply);
 /* The texts in out_attrs belong to the request. The last of two values counts. */
-int attributes_decode(const struct verb *verb, const Vx__Request *request,
-		      struct attributes *out_attrs, Vx__Reply *reply);
+[[nodiscard]] int attributes_decode(const struct verb *verb, const Vx__Request *request,
+				    struct attributes *out_attrs, Vx__Reply *reply);
 /* Decodes a value that has its key and text from elsewhere, as the attribute of that name. */
-int value_decode(struct value *value, const char *tool, Vx__Reply *reply);
+[[nodiscard]] int value_decode(struct value *value, const char *tool, Vx__Reply *reply);
 
 #endif

@@ -16,12 +16,14 @@ enum plan_ending {
  * stores the difference in work->plan. check may be NULL. It sees the final records, may still
  * change them, and refuses the plan by returning an error.
  */
-int plan_end(struct plan_work *work, enum plan_ending ending, int (*check)(struct plan_work *work));
+[[nodiscard]] int plan_end(struct plan_work *work, enum plan_ending ending,
+			   int (*check)(struct plan_work *work));
 
 /* Returns the work of a plan that vxconfigd makes by itself. Its messages go nowhere. */
 struct plan_work plan_automatic_begin(const Vx__Config *config, const struct plan_env *env);
 /* Ends and frees that work. Returns 0 and the plan if it is wanted, and else -VX_E_STALE. */
-int plan_automatic_end(struct plan_work *work, bool is_wanted, struct plan **out_plan);
+[[nodiscard]] int plan_automatic_end(struct plan_work *work, bool is_wanted,
+				     struct plan **out_plan);
 
 /* Returns the plan for records that the caller has copied and edited. The caller frees both. */
 struct plan *plan_of_change(const Vx__Config *before, Vx__Config *after);

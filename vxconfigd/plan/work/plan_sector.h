@@ -18,6 +18,6 @@ void plan_sector_explain(struct plan_work *work);
  * Records the sector size of each volume whose subdisks the plan changes. Returns 0, or the error
  * of the message that refuses a disk with larger sectors.
  */
-int plan_sector_finish(struct plan_work *work);
+[[nodiscard]] int plan_sector_finish(struct plan_work *work);
 
 #endif
