@@ -50,7 +50,6 @@ add_command(struct json_object *item, const char *tool, const char *format, ...)
 	va_list arguments;
 
 	va_start(arguments, format);
-	/* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): the line above has started it */
 	vsnprintf(line, sizeof(line), format, arguments);
 	va_end(arguments);
 	fact_add_word(item, tool, line);

@@ -10,7 +10,7 @@
 #define LEASE_BLOCKS 2
 #define LEASE_ID_SIZE 64
 
-enum lease_phase : uint32_t { LEASE_BID = 1, LEASE_KEPT, LEASE_RELEASED };
+enum lease_phase : uint32_t { LEASE_NO_PHASE, LEASE_BID, LEASE_KEPT, LEASE_RELEASED };
 
 /* Identifies the host that holds the leases of a disk group, or bids for them. */
 struct lease_claim {

@@ -89,7 +89,8 @@ static int reader_new_item(struct description_reader *reader, const char *type, 
 	}
 	if (count >= VX_DESCRIPTION_RECORDS_MAX ||
 	    reader->member_count >= VX_DESCRIPTION_RECORDS_MAX) {
-		return reader_fail(reader, "more than %d records", VX_DESCRIPTION_RECORDS_MAX);
+		(void)reader_fail(reader, "more than %d records", VX_DESCRIPTION_RECORDS_MAX);
+		return -VX_E_SYNTAX; /* The analyzer cannot see that reader_fail() returns this. */
 	}
 	item = PROTO_NEW(vx__described, Vx__Described);
 	item->line = reader->line;

@@ -18,7 +18,6 @@ static void finding_set(struct json_object *finding, const char *key, const char
 {
 	char text[CHECK_TEXT_SIZE], plain[CHECK_TEXT_SIZE];
 
-	/* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): each caller has started the list */
 	vsnprintf(text, sizeof(text), format, arguments);
 	text_escape(text, plain, sizeof(plain));
 	fact_set_text(finding, key, "%s", plain);
