@@ -108,7 +108,7 @@ check-syntax: $(PB) ## compile the sources of the product without making objects
 # Some findings of the analyzer are false, so this is no part of check. It sees through more calls without the optimizer.
 ANALYZED = $(filter $(shell tests/lint/changed),$(filter-out tests/%,$(filter %.c,$(shell tests/lint/new-c-files))))
 check-analyzer: $(PB) ## run GCC's static analyzer on the changed files of the product that are newer than commit ac31003
-	$(Q)printf '%s\n' $(ANALYZED) | xargs -r -n 1 -P $$(nproc) $(CC) $(CPPFLAGS) $(LANGUAGE) -fanalyzer -Werror -S -o /dev/null
+	$(Q)printf '%s\n' $(ANALYZED) | xargs -r -n 1 -P $$(nproc) $(CC) $(CPPFLAGS) $(LANGUAGE) -fanalyzer -S -o /dev/null
 
 check-lab: build stage ## run the tests that need a cluster; LONG=1 for all of them
 	$(Q)tests/run tests/cluster

@@ -35,7 +35,7 @@ static inline void fake_sys_make(const char *script)
 			 "ln -s /sys/class/block $1/subsystem; }\n%s",
 			 script),
 		0);
-	/* NOLINTNEXTLINE(bugprone-command-processor,cert-env33-c): the script is part of the test. */
+	/* NOLINTNEXTLINE(bugprone-command-processor,cert-env33-c): the test has the script */
 	ck_assert_int_eq(system(command), 0);
 	free(command);
 }

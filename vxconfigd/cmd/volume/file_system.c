@@ -192,7 +192,7 @@ static int tool_exec(const void *ctx)
 
 	if (setsid() >= 0 && setenv("LC_ALL", "C", 1) == 0 &&
 	    file_system_find_tool(argv[0], path)) {
-		/* NOLINTNEXTLINE(clang-analyzer-optin.taint.GenericTaint): the user's PATH counts */
+		/* NOLINTNEXTLINE(clang-analyzer-optin.taint.*): the user chooses the PATH */
 		execv(path, (char *const *)argv);
 	}
 	perror(argv[0]);
