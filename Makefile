@@ -19,7 +19,7 @@
 #   packaging/cockpit.mk   install-cockpit uninstall-cockpit
 #   packaging/ansible.mk   install-ansible uninstall-ansible
 #   packaging/packages.mk  deb rpm dist check-packages
-#   tests/tests.mk         demo check check-{unit,lint,analyzer,rooms,syntax,lab,data,crash,faults,ansible,portability} bench bench-{san,control,growth,nodes} stage released
+#   tests/tests.mk         demo check check-{unit,lint,analyzer,rooms,syntax,lab,data,crash,faults,ansible,portability} bench bench-{san,control,growth,hardening,nodes} stage released
 #   tests/simulators.mk    sim datasim lifesim check-{sim,sim-exhaustive,datasim,lifesim,mutants,mutants-short}
 #   tests/vm/vm.mk         check-vm bench-vm bench-peers bench-drbd
 

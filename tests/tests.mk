@@ -2,7 +2,7 @@
 #
 # The tests, the demo and the benchmarks; see tests/README.md.
 
-.PHONY: demo soak fuzz check check-ansible check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control bench-growth bench-nodes \
+.PHONY: demo soak fuzz check check-ansible check-unit check-lint check-rooms check-lab check-data check-crash check-faults bench bench-san bench-control bench-growth bench-hardening bench-nodes \
 	check-analyzer check-portability check-syntax stage lab-ready released unit-programs test-programs tidy-flags
 
 ifneq ($(SAN),)
@@ -166,6 +166,10 @@ bench-san: build stage ## measure large volumes, a large disk group, instant sna
 	$(Q)for part in large log group instant disks application; do tests/bench/bench --only $$part || exit; done
 	$(Q)tests/bench/backup
 	$(Q)tests/bench/fencing
+
+bench-hardening: build stage ## measure what the hardening adds to the CPU time of vxiod
+	+$(Q)$(again) HARDENING= BUILD_DIR=$(B)/unhardened $(B)/unhardened/bin/vxiod
+	$(Q)tests/bench/hardening $(B)/unhardened/bin/vxiod
 
 bench-control: build stage $(B)/tests/vxsim ## measure transactions and reconfigurations in depth
 	$(Q)tests/bench/bench --only control
