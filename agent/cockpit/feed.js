@@ -81,7 +81,7 @@ export class Feed {
 	parse(text) {
 		try {
 			return JSON.parse(text);
-		} catch (error) {
+		} catch {
 			this.fail(`printed something that is not JSON: ${text.slice(0, 80)}`);
 			return null;
 		}
