@@ -70,7 +70,7 @@ export function nodes(status) {
 }
 
 /**
- * The vxstatus of an older release has no sites.
+ * vxstatus leaves the list out if no group has two sites.
  * @param {Status} status
  */
 export function sites({ sites: list = [] }) {

@@ -15,11 +15,10 @@ const TYPES = new Map([["spaceopt", "Space-optimized snapshot"], ["fullinst", "F
  */
 
 /**
- * The vxstatus of an older release has none of these lists.
  * @param {Status} status
  * @returns {SnapshotIndex}
  */
-export function snapshotIndex({ snapshots = [], restores = [], caches = [] }) {
+export function snapshotIndex({ snapshots, restores, caches }) {
 	return {
 		snapshots: new Map(snapshots.map(snapshot => [fullName(snapshot), snapshot])),
 		restores: new Map(restores.map(restore => [fullName(restore), restore])),

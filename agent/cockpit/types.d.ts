@@ -15,9 +15,9 @@ interface Status {
 	disks: Disk[];
 	tasks: Task[];
 	sites?: Site[];
-	snapshots?: Snapshot[];
-	restores?: Restore[];
-	caches?: SnapshotCache[];
+	snapshots: Snapshot[];
+	restores: Restore[];
+	caches: SnapshotCache[];
 	reconfigurations: Reconfiguration[];
 }
 
@@ -36,8 +36,8 @@ interface Volume {
 	redundancy: string;
 	mirrors: number;
 	mirrors_up_to_date: number;
-	waits_for?: string;
-	goes_on?: boolean;
+	waits_for: string;
+	goes_on: boolean;
 	size_bytes: number;
 	comment: string;
 	plexes: Plex[];
