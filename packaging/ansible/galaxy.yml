@@ -2,7 +2,7 @@
 ---
 namespace: vxha
 name: cluster
-version: 0.6.0
+version: 0.7.0
 readme: README.md
 authors:
   - vxha maintainers

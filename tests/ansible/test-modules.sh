@@ -72,7 +72,9 @@ check "one match is enough" gives '.changed and .warnings == null' conf \
 	"$(conf "\"disks\": [\"$WORK/lun*\", \"$WORK/my lun{1..3}\"]"), \"needs_disks\": true"
 rm "$WORK/bin/vxconfigd"
 mock vxconfigd '*) exit 2'
-check "an older release gets its keys, with a warning" gives '.warnings[0] | test("not checked")' conf "$(conf '"debug": true')"
+check "a release that cannot check the file is refused" refuses 'needs vxha 0.6.0 or later' conf "$(conf '"debug": true')"
+check "... and the file stays" grep -x 'debug = no' "$WORK/vxha.conf"
+mock vxconfigd '*) echo data_port = 10810'
 
 echo "# volume"
 volume='"group": "data", "name": "db"'

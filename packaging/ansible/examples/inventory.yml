@@ -6,7 +6,7 @@ vxha:
     n2: {vxha_node_address: 192.0.2.2}
     n3: {vxha_node_address: 192.0.2.3}
   vars:
-    vxha_package_file: /root/vxha_0.6.0-1+deb12_amd64.deb
+    vxha_package_file: /root/vxha_0.7.0-1+deb12_amd64.deb
     vxha_packages: [fence-agents, xfsprogs]
     vxha_conf:
       disks: /dev/disk/by-id/wwn-*

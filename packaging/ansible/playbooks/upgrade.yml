@@ -45,12 +45,9 @@
       vars:
         vxha_stop_wait_s: "{{ vxha_upgrade_stop_wait_s | default(3600) | int }}"
       block:
-        # Releases before 0.5.0 lack the verb, which matters only if no package is installed.
         - name: Wait until no other node needs the disks of this one
           ansible.builtin.command: vxclustadm maystop --timeout {{ vxha_stop_wait_s }}
-          register: vxha_maystop
           changed_when: false
-          failed_when: vxha_maystop.rc != 0 and "unknown verb" not in vxha_maystop.stderr
 
         - name: Put the node in standby, which moves its applications away
           ansible.builtin.shell: crm_standby --update on && crm_resource --wait --timeout 900s

@@ -11,7 +11,7 @@ from ansible_collections.vxha.cluster.plugins.module_utils.session import NOT_IN
 
 CONF_FILE = "/etc/vxha/vxha.conf"
 GLOB_BRACE = 1 << 10
-UNKNOWN_OPTION = 2  # Releases before 0.5.0 lack --check-conf.
+WRONG_USAGE = 2
 
 
 class ConfError(Exception):
@@ -19,10 +19,13 @@ class ConfError(Exception):
 
 
 def read_settings(session: Session, path: str) -> tuple[dict[str, str], list[str]] | None:
-    """Returns all settings and the parser's warnings, or None if the node has no vxconfigd that can check a file."""
+    """Returns all settings and the parser's warnings, or None if the node has no vxconfigd."""
     status, out, err = session.attempt("vxconfigd", "--check-conf", path)
-    if status in (NOT_INSTALLED, UNKNOWN_OPTION):
+    if status == NOT_INSTALLED:
         return None
+    if status == WRONG_USAGE:
+        session.fail(f"The installed vxconfigd cannot check {CONF_FILE}, and this collection needs vxha 0.6.0 or later. "
+                     "Upgrade the node by hand first, as upgrading.md describes.")
     remarks = [line.split(f"{path}:", 1)[-1].strip() for line in err.splitlines()]
     if status != 0:
         raise ConfError(" ".join(remarks))

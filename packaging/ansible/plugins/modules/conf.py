@@ -92,7 +92,7 @@ def check(session: Session, candidate: str) -> dict[str, str]:
                      "Correct the variable. The value null removes a key that is in the file already.")
     if result is None:
         if session.module.params["settings"]:
-            session.module.warn(f"{path} is not checked, because that needs vxha 0.5.0 or later on the node.")
+            session.module.warn(f"{path} is not checked, because vxha is not installed on the node.")
         return {}
     for remark in result[1]:
         session.module.warn(f"{path}, line {remark}")
