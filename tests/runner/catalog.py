@@ -9,11 +9,13 @@ LONG = bool(os.environ.get("LONG"))
 SANITIZERS = os.environ.get("SAN")
 UNIT_BUILDS = ["-san"] if SANITIZERS else ["", "-san"] if LONG else [""]
 RELEASES = ["0.5.0", "0.4.0", "0.3.0", "0.2.0", "0.1.0"]
+LIMITS = Path(__file__).resolve().parents[2] / "base/limits.h"
+PROTOCOL_MAX = int(re.search(r"^#define VX_PROTOCOL_MAX (\d+)$", LIMITS.read_text(), re.MULTILINE)[1])
 
 # The arguments of make for each name that a test can need. The builds run one at a time, in this order.
 BUILDS = {
     "faults": ["SAN=", "FAULTS=1", "stage"],
-    "protocol-27": ["SAN=", "PROTOCOL_MAX=27", "stage"],
+    "next-protocol": ["SAN=", f"PROTOCOL_MAX={PROTOCOL_MAX + 1}", "stage"],
     **{f"released-{version}": ["released", f"RELEASES={version}"] for version in RELEASES},
     "units": ["SAN="],
     "units-san": [f"SAN={SANITIZERS or 'address,undefined'}", "CFLAGS=-O0 -g1"],  # -O2 takes three times as long.

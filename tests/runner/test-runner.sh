@@ -6,9 +6,10 @@
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../lab/testlib.sh"
 tree=$(mktemp -d)
-mkdir -p "$tree/tests/runner" "$tree/tests/some"
+mkdir -p "$tree/base" "$tree/tests/runner" "$tree/tests/some"
 cp "$TEST_DIR"/../{run,cache-directory} "$tree/tests"
 cp "$TEST_DIR"/../runner/*.py "$tree/tests/runner"
+cp "$TEST_DIR/../../base/limits.h" "$tree/base"
 cd "$tree"
 unset LONG JOBS BUDGET
 export VXHA_CACHE=$tree/cache
