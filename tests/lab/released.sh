@@ -6,13 +6,14 @@
 #	data, shared, d1 to d4		vol1 (mirror with a log), layered (stripe-mirror), block (mirror, as a block device)
 #	more, shared, d5 and d6		striped; fixed, which keeps the random bytes that the released program wrote
 #
-# Release 0.2.0 runs at compat = 2, and also makes a snapshot, configuration backups and a private group on d7 and d8.
+# Releases 0.2.0 to 0.5.0 run at compat = 2. Release 0.2.0 also makes a snapshot, configuration backups and a private group on d7 and d8.
 # Release 0.3.0 does the same, and leaves work under way that the new program must finish:
 #
 #	data				relaid, whose relayout is paused; origin, with the instant snapshots thin and full
 #	rooms, shared, d10 and d11	sited, with a mirror at each site; the site west (d11) is detached
 #
-# Releases 0.4.0 and 0.5.0 do all that too. In the cold test their vxbackup also begins a chain of backups of data/saved.
+# Releases 0.4.0 and 0.5.0 do all that too, and their vxbackup begins a chain of backups of data/saved.
+# Release 0.6.0 runs without the key compat. It adds files with checksums, and data/behind, whose plex stores the cause of a full copy.
 #
 # The test sets RELEASE to the version, and sources this file after check.sh.
 #
@@ -28,8 +29,9 @@ case $RELEASE in
 0.3.0) OLD_BUILD=build/released-0.3.0 OLD_PROTOCOL=25 OLD_FORMAT=1.3 UNCACHED=rdsk ;;
 0.4.0) OLD_BUILD=build/released-0.4.0 OLD_PROTOCOL=26 OLD_FORMAT=1.4 UNCACHED=rdsk ;;
 0.5.0) OLD_BUILD=build/released-0.5.0 OLD_PROTOCOL=27 OLD_FORMAT=1.5 UNCACHED=rdsk ;;
+0.6.0) OLD_BUILD=build/released-0.6.0 OLD_PROTOCOL=28 OLD_FORMAT=1.5 UNCACHED=rdsk ;;
 esac
-[ "$RELEASE" = 0.1.0 ] || setting compat 2
+[[ $RELEASE != 0.[2-5].0 ]] || setting compat 2
 
 paths_set() {
 	DEVICE=/dev/vx/$UNCACHED/data/vol1
@@ -37,13 +39,17 @@ paths_set() {
 	FIXED=/dev/vx/$UNCACHED/more/fixed
 }
 
-# The changelog's step for release 0.1.0, on stopped nodes that have the new program.
+# The package's check on stopped nodes that have the new program. Release 0.1.0 passes it only after the changelog's step.
 level_change() {
-	[ "$RELEASE" = 0.1.0 ] || return 0
-	check "the new vxiod refuses the state of the release" fails_with 'may have run here at level 1' a sh -c "$CONFIGURE && vxiod"
-	setting compat 2
-	UNCACHED=rdsk
-	paths_set
+	local package_check="VXHA_PREFIX=$TREE/$OLD_BUILD/root/usr $TREE/packaging/upgrade-check upgrade"
+
+	if [ "$RELEASE" = 0.1.0 ]; then
+		check "the package refuses to replace the release" fails_with 'does not say compat = 2' a sh -c "$CONFIGURE && $package_check"
+		setting compat 2
+		UNCACHED=rdsk
+		paths_set
+	fi
+	check "the package may replace the release" on a sh -c "$CONFIGURE && $package_check"
 }
 
 paths_set
@@ -54,6 +60,7 @@ declare -A stampers=() # by node: the process ids
 SHARED_GROUPS='data more' DISK_COUNT=9
 RAW=/dev/vx/rdsk
 BACKUPS=$WORK/backups
+VALUE_FILES='/etc/vxha/defaultdg /var/lib/vxha/hostid'
 ongoing_writes=0
 
 has_ongoing_work() {
@@ -62,6 +69,10 @@ has_ongoing_work() {
 
 has_vxbackup() {
 	[ "$OLD_PROTOCOL" -ge 26 ]
+}
+
+has_checksums() {
+	[ "$OLD_PROTOCOL" -ge 28 ]
 }
 
 if has_ongoing_work; then
@@ -97,8 +108,10 @@ protocol_is() {
 	done
 }
 
-# The programs and agents of the new build cover those of the node now, and are the node's own from its next boot on.
+# If the package's check agrees, the programs and agents of the new build cover those of the node now, and are the node's own
+# from its next boot on.
 install_new() {
+	on "$1" "$TREE/packaging/upgrade-check" upgrade || return 1
 	lab product "$1" "$NEW_BUILD" && on "$1" sh -ec "cd $TREE/build/lab/$LAB/product-$1
 		for file in sbin/* lib/ocf/resource.d/vxha; do
 			[ ! -e /usr/\$file ] || mount --bind \$file /usr/\$file # a new program appears at the next boot
@@ -131,7 +144,7 @@ protocol_raise() {	# protocol_raise NODE: all nodes run the new program
 	wait_for 20 "all nodes run protocol $newest" protocol_is "$newest"
 }
 
-# The resources of release 0.5.0 may name /dev/vx/blk. Pacemaker moves this one off each node that is upgraded.
+# A resource may name /dev/vx/blk. Pacemaker moves this one off each node that is upgraded.
 mount_make() {
 	check "a file system is made on a device in /dev/vx/blk" on a sh -ec 'vxassist -g data make files 8m nmirror=2 block=on
 		mkfs.ext4 -q /dev/vx/blk/data/files'
@@ -207,6 +220,41 @@ additions_check() {
 	check "the removed volume is made from a backup of the release" on a sh -ec \
 		'vxmake -g more --from-backup removed; vxvol -g more start removed'
 	wait_for 60 "... with its data" on c cmp "$WORK/fixed" /dev/vx/rdsk/more/removed
+}
+
+# The release writes small files with checksums (D70) on node a.
+files_make() {
+	has_checksums || return 0
+	check "the release runs without the key compat" on_all sh -c '! grep compat /etc/vxha/vxha.conf'
+	check "node a gets a default disk group and a backup of the configuration" on a sh -ec 'vxdctl defaultdg data; vxconfigbackup data'
+	check "... and its files have checksums" on a sh -ec "for path in $VALUE_FILES /var/lib/vxha/backup; do
+		grep -rl 'vxha checksum crc32c=' \$path; done"
+	on a sh -c "cat $VALUE_FILES >$WORK/values"
+}
+
+files_check() {
+	has_checksums || return 0
+	check "the default disk group of the release is kept" output_has '^data$' on a vxdg defaultdg
+	check "... and no file with a value has changed" on a sh -c "cat $VALUE_FILES | cmp - $WORK/values"
+	check "no daemon has taken a file for damaged" on_all sh -c '! grep -E "is damaged|checksum" /var/log/vxha/*.log'
+}
+
+# V40: the volume has a log again and the plex is offline, so only the plex's record still knows the first cause.
+cause_make() {
+	has_checksums || return 0
+	check "a detached plex outlasts the last log of its volume" on a sh -ec "vxassist -g data make behind 4m layout=mirror logtype=drl d1 d2
+		vxplex -g data det behind-02; vxassist -g data remove log behind nlog=0
+		dd if=$WORK/fixed of=$RAW/data/behind bs=1M oflag=direct conv=notrunc,nocreat
+		vxassist -g data addlog behind; vxmend -g data off behind-02"
+}
+
+cause_check() {
+	has_checksums || return 0
+	check "the plex that has outlasted its log is attached" on b sh -ec 'vxmend -g data on behind-02; vxplex -g data att behind behind-02'
+	check "... in full, for the cause that the release has stored" output_has 'behind-02.*because the volume has lost its last log' \
+		on "$(master_node)" cat /var/log/vxha/vxconfigd.log
+	check "... and equals the other plex" on a "$TREE/tests/tools/plexcmp" data behind
+	check "... with the data" on c cmp "$WORK/fixed" $RAW/data/behind
 }
 
 # The zeroes count as written, so the relayout has all of its volume to copy.
@@ -321,6 +369,8 @@ backups_make() {
 	check "one part changes, and another is zeroed" eval 'saved_write 4 /dev/urandom && saved_write 8 /dev/zero'
 	check "the release backs it up again" backup_make a 2
 	check "the volume changes after that" saved_write 16 /dev/urandom
+	! has_checksums || check_is "the three JSON files have checksums" 3 \
+		"$(grep -rl --include='*.json' 'vxha checksum crc32c=' "$BACKUPS" | wc -l)"
 }
 
 # The new vxbackup continues the chain (V185), and leaves the backups of the release as they are (V186).
@@ -358,13 +408,13 @@ devices_there() {
 	done
 }
 
-# Every volume and every plex is ACTIVE or a log, and nothing is being copied. The paused relayout does not count.
+# Every volume and every plex is ACTIVE or a log, and nothing is being copied. The paused relayout and the offline plex do not count.
 all_in_sync() {
 	local group
 
 	for group in data more; do
 		on a vxprint -g $group -ht | tee /dev/stderr |
-			awk '$1 ~ /^(v|pl)$/ && !/relaid/ { seen++; bad += $4 != "ENABLED" || $5 !~ /^(ACTIVE|LOG)$/ } END { exit bad || !seen }' ||
+			awk '$1 ~ /^(v|pl)$/ && !/relaid|behind-02/ { seen++; bad += $4 != "ENABLED" || $5 !~ /^(ACTIVE|LOG)$/ } END { exit bad || !seen }' ||
 			return 1
 	done
 	[ -z "$(on a vxtask -q list | grep -v relaid)" ]

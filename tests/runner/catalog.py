@@ -8,7 +8,7 @@ from pathlib import Path
 LONG = bool(os.environ.get("LONG"))
 SANITIZERS = os.environ.get("SAN")
 UNIT_BUILDS = ["-san"] if SANITIZERS else ["", "-san"] if LONG else [""]
-RELEASES = ["0.5.0", "0.4.0", "0.3.0", "0.2.0", "0.1.0"]
+RELEASES = ["0.6.0", "0.5.0", "0.4.0", "0.3.0", "0.2.0", "0.1.0"]
 LIMITS = Path(__file__).resolve().parents[2] / "base/limits.h"
 PROTOCOL_MAX = int(re.search(r"^#define VX_PROTOCOL_MAX (\d+)$", LIMITS.read_text(), re.MULTILINE)[1])
 

@@ -58,6 +58,8 @@ stampers_write $NODES
 additions_make
 ongoing_start
 backups_make
+files_make
+cause_make
 check "a plex is detached, and misses writes" on b vxplex -g data det block-02
 stampers_write $NODES
 layout=$(layout_print a) epoch=$(epoch_of a) place=$(second_plex)
@@ -111,4 +113,6 @@ check "the new writes are there, too" data_is_whole a
 additions_check
 ongoing_finish
 backups_check
+files_check
+cause_check
 check "no daemon has crashed" no_daemon_crashed

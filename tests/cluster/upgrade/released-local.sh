@@ -17,6 +17,7 @@ LOCAL=1
 # shellcheck source=tests/lab/released.sh
 . "$TEST_DIR/released.sh"
 VOLUMES='ab bc ac' STAMPED='rdsk/data/ab rdsk/data/bc rdsk/data/ac' FIXED=$RAW/data/fixed
+VALUE_FILES=/etc/vxha/defaultdg # Without a private group, no host stores its id.
 
 all_are_redundant() {
 	local VOLUME
@@ -49,7 +50,7 @@ upgrade() {
 	stampers_write $NODES
 }
 
-# T36: the released master does not know withdrawals, and proposes the request. The vote of the new node stops it.
+# T36: a request that a new node withdraws is not carried out by a master of the release.
 withdrawal_holds() {	# withdrawal_holds NODE: it runs the new program, and the master does not
 	local master utility txid
 
@@ -120,10 +121,11 @@ check "a volume on all hosts gets random bytes" on a sh -ec "vxassist -g data ma
 wait_for 60 "all nodes have the devices" devices_there
 wait_for 90 "all volumes are redundant" all_are_redundant
 check "the old vxbackup makes a backup" on a sh -ec "mkdir $WORK/backups; vxbackup -g data make $WORK/backups ab"
+files_make
 stampers_start $NODES
 stampers_write $NODES
 
-if [ "$OLD_PROTOCOL" -lt 27 ]; then
+if [ "$OLD_PROTOCOL" -lt 28 ]; then
 	upgrade_cold
 else
 	upgrade_rolling
@@ -146,5 +148,6 @@ check "... and the chain equals the volume" on c vxbackup -o compare verify "$WO
 for volume in $VOLUMES fixed; do
 	check "the mirrors of $volume are equal on the disks" on a "$TREE/tests/tools/plexcmp" data $volume
 done
+files_check
 check_is "no node was fenced" 0 "$(fenced_sum)"
 check "no daemon has crashed" no_daemon_crashed

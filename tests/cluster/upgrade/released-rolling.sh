@@ -101,7 +101,9 @@ volumes_make
 stampers_start $NODES
 stampers_write $NODES
 additions_make
-# The deep monitor of the released agents fails if a volume is removed while it runs, so it starts after the removal.
+backups_make
+files_make
+cause_make
 check "Pacemaker manages the shared groups" on a sh "$TREE/crm-examples/10-vxclust-demo.pcs.sh" $SHARED_GROUPS
 wait_for 150 "... and has started their monitors" pacemaker_is_idle
 mount_make
@@ -140,4 +142,7 @@ done
 check "all mirrors are equal on the disks" mirrors_are_equal
 additions_check
 ongoing_finish
+backups_check
+files_check
+cause_check
 check "no daemon has crashed" no_daemon_crashed

@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=150 cpu=70 needs=released-0.5.0
+# test: tier=ci lab=own seconds=150 cpu=70 needs=released-0.6.0
 #
-# A Pacemaker configuration of release 0.5.0 is upgraded node by node. Pacemaker compares digests that it has made by the old
+# A Pacemaker configuration of release 0.6.0 is upgraded node by node. Pacemaker compares digests that it has made by the old
 # metadata, and the new agents meet the old daemons and their files. Each start must be one that a standby or a move has asked for.
 #
 #	a, b, c with Pacemaker		data, shared, d1: db-vol and db-fs, with every parameter given
 #					more, shared, d2: log-vol, with the defaults
 #					local, private, d3: vxdg-local and local-fs
 # shellcheck disable=SC2016 # the nodes expand these
-RELEASE=0.5.0
+RELEASE=0.6.0
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -168,7 +168,7 @@ check "a DC was among the nodes that were stopped" test -n "$has_restarted_dc"
 protocol_raise a
 started
 
-echo "# the parameters that have become reloadable"
+echo "# the parameters that are reloadable"
 for edit in 'vxclust join_timeout 3min' 'vxclust allow_fencing_disabled No' 'vxdg-data private 0' 'vxdg-local private True' \
 	'db-vol require_exclusive 0' 'log-vol require_exclusive on'; do
 	read -r resource parameter value <<<"$edit"
