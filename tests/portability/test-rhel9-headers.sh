@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # test: tier=ci lab=none seconds=30 cpu=30 priority=idle rotate=no
 #
-# Each source file of the product is valid for the compiler and the headers of RHEL 9, and for its protobuf-c.
+# Each source file of the product is valid for the headers of RHEL 9, and for its protobuf-c.
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 2
 # shellcheck source=tests/packages/checks.sh
