@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Each Debian package and each RPM has exactly the files, modes and links that its make target installs.
-# The RPM also keeps the flags of the distribution, owns its directories, and names the least version of each library.
+# Both builds use the compiler that make was given. The RPM also keeps the flags of the distribution, owns its directories,
+# and names the least version of each library.
 # test: tier=ci lab=none seconds=76 cpu=25
 #
 # make deb and make rpm run in a copy of the tree. They pack copies of the programs in build/, and compile nothing.
@@ -18,10 +19,11 @@ work=$(mktemp -d)
 trap 'rm -rf --one-file-system "$work"' EXIT
 trap 'exit 130' INT TERM HUP
 tree=$work/tree status=0
+compiler="$work/compiler -pipe"
 
 # make prefers a GNUmakefile. This one passes each goal to the real Makefile, and declares the programs up to date.
 copy_tree() {
-	local program options="B=$work/build CC=false"
+	local program options="B=$work/build COMPILE=false"
 
 	mkdir -p "$tree" "$work"/build/{bin,udev,snmp}
 	tests/lint/files | tar -cf - -T - | tar -xf - -C "$tree" || return
@@ -29,6 +31,7 @@ copy_tree() {
 		strip -o "$work/$program" "$program" || return
 		options+=" --old-file=$work/$program"
 	done
+	printf '#!/bin/sh\nexec %s "$@"\n' "${CC:-gcc}" | install /dev/stdin "$work/compiler"
 	cat >"$tree/GNUmakefile" <<-END
 		.PHONY: forward \$(MAKECMDGOALS)
 		forward: ; @echo "\$(MAKECMDGOALS): \$\$CC \$\$CFLAGS" >>$work/goals; \$(MAKE) -f Makefile $options \$(MAKECMDGOALS)
@@ -38,10 +41,12 @@ copy_tree() {
 
 # Compressing the packages and splitting off their debug information would only take time.
 # As on RHEL 9, only those sections of the spec get the compiler and its flags that call %set_build_flags.
+# As in redhat-rpm-config, the flags include annobin and link-time optimization unless the spec turns them off.
 make_packages() {
 	printf '%s\n' '%_binary_payload w0.ufdio' '%_source_payload w0.ufdio' '%debug_package %{nil}' \
-		'%set_build_flags export CC=gcc CFLAGS=-fstack-protector-strong' >"$work/.rpmmacros"
-	HOME=$work DEB_BUILD_OPTIONS=nostrip DPKG_DEB_COMPRESSOR_TYPE=none make -C "$tree" "$1"
+		'%_annotated_build 1' '%_lto_cflags -flto=auto' \
+		'%set_build_flags export CC=gcc CFLAGS="-fstack-protector-strong %{?_annotated_build:-fplugin=annobin} %{_lto_cflags}"' >"$work/.rpmmacros"
+	HOME=$work DEB_BUILD_OPTIONS=nostrip DPKG_DEB_COMPRESSOR_TYPE=none make -C "$tree" "$1" CC="$compiler"
 }
 
 # unpack_deb and unpack_rpm fill $work/FORMAT/PACKAGE, and list the configuration files in $work/FORMAT.conffiles.
@@ -84,9 +89,9 @@ check_format() {
 }
 
 # With another compiler the Makefile would make the programs anew.
-rpm_keeps_flags() {
-	sed -n '/^rpm:/,$p' "$work/goals" | sed 1d | tee "$work/rpm.goals"
-	grep -q '^install:' "$work/rpm.goals" && ! grep -v ': gcc -fstack-protector-strong$' "$work/rpm.goals"
+each_make_has() {	# each_make_has FORMAT REGEX: the compiler and the flags of each run of make in that build match
+	awk -v start="$1:" '$1 ~ /^(deb|rpm):$/ { inside = $1 == start; next } inside' "$work/goals" | tee "$work/$1.goals"
+	grep -q '^install:' "$work/$1.goals" && ! grep -v ": $2$" "$work/$1.goals"
 }
 
 rpms_own_directories() {
@@ -109,9 +114,16 @@ check "this test knows every install target" \
 for package in "${!TARGETS[@]}"; do
 	check "make ${TARGETS[$package]} works" make -C "$tree" "${TARGETS[$package]}" DESTDIR="$work/make/$package" || exit 1
 done
+for format in deb rpm; do
+	check "make $format refuses a compiler that writes an RPATH" \
+		refuses 'writes an RPATH' make -C "$tree" $format CC="$compiler -Wl,-rpath,$work" || status=1
+done
+: >"$work/goals"
 check_format deb || status=1
 check_format rpm || status=1
-check "rpm: each run of make has the compiler and the flags of the distribution" rpm_keeps_flags || status=1
+check "deb: each run of make has the given compiler" each_make_has deb "$compiler .*" || status=1
+check "rpm: each run of make has the given compiler, and those flags of the distribution that need no plugin" \
+	each_make_has rpm "$compiler -fstack-protector-strong *" || status=1
 check "rpm: the packages own the directories of vxha" rpms_own_directories || status=1
 check "rpm: each library has a least version, which this machine has" rpm_names_versions || status=1
 exit $status
