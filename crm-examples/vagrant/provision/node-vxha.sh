@@ -15,7 +15,7 @@ archive_tree() {
 		--exclude=./build --exclude='./build-*' .
 }
 
-# Builds in a copy of the tree, unless the tree is as it was at the last build.
+# Builds in a copy of the tree, unless the tree is as it was at the last build. The compiler comes from the Debian mirror.
 build_package() {
 	local checksum dependencies
 	checksum=$(archive_tree | sha256sum)
@@ -26,7 +26,8 @@ build_package() {
 	archive_tree | tar -C $CACHE/tree -x --touch
 	mapfile -t dependencies < <("$TREE/packaging/build-dependencies")
 	install_packages "${dependencies[@]}"
-	make -C $CACHE/tree -j"$(nproc)" deb >$CACHE/build.log 2>&1 ||
+	[ -x $CACHE/gcc/bin/gcc ] || { rm -rf $CACHE/gcc && "$TREE/packaging/get-gcc" $CACHE/gcc; }
+	make -C $CACHE/tree -j"$(nproc)" CC=$CACHE/gcc/bin/gcc deb >$CACHE/build.log 2>&1 ||
 		die "make deb has failed. The end of $CACHE/build.log: $(tail -n 20 $CACHE/build.log)"
 	cp "$CACHE/tree/build/deb/$SUITE"/vxha_*.deb $CACHE/deb/
 	echo "$checksum" >$CACHE/built
