@@ -49,8 +49,8 @@ IS_GCC := $(filter gcc,$(firstword $(COMPILER)))
 GOALS_WITHOUT_COMPILER := clean deps dist help install-ansible install-cockpit install-links uninstall%
 ifeq ($(COMPILER),)
 ifneq ($(filter-out $(GOALS_WITHOUT_COMPILER),$(or $(MAKECMDGOALS),all)),)
-$(error vxha needs GCC 16 or later, and "$(CC)" is older or missing: get it from conda-forge or gcc.gnu.org as docs/install.md \
-	shows, and name it with CC=)
+$(error vxha needs GCC 16 or later, and "$(CC)" is older or missing: get it with packaging/get-gcc or from conda-forge, as \
+	docs/install.md shows, and name it with CC=)
 endif
 endif
 
