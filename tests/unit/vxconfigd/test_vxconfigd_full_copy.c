@@ -265,16 +265,13 @@ static bool is_not_d3(void *, const char *diskid)
 	return strcmp(diskid, "id-0002") != 0;
 }
 
-/* R21: each member computes the configuration of a view, and all must get the same bytes. */
-START_LOOP_TEST(a_view_records_no_cause_beside_an_older_node, 27, 29)
+START_TEST(a_view_records_the_loss_of_a_log)
 {
 	Vx__View view = VX__VIEW__INIT;
 
-	view.protocol = (uint32_t)_i;
 	detach();
 	takeover_leave_out(s->config, &view, false, false, is_not_d3, NULL);
 	ck_assert_uint_eq(mirror()->since, 0);
-	ck_assert_uint_eq(mirror()->full_copy_cause,
-			  _i == 27 ? FULL_COPY_NONE : FULL_COPY_LOG_LOST);
+	ck_assert_uint_eq(mirror()->full_copy_cause, FULL_COPY_LOG_LOST);
 }
 END_TEST

@@ -79,7 +79,7 @@ START_TEST(what_is_too_large_is_answered)
 {
 	uint8_t txid[ID_BYTES];
 
-	submit(VX_CPG_MSG_MAX, txid);
+	submit(VX_PORT_MSG_MAX, txid);
 	ck_assert(!relay_has(&configd, txid));
 }
 END_TEST

@@ -142,7 +142,7 @@ START_TEST(what_is_refused)
 	sample_refuse(s, "vxassist -g data growby v 9t", MSG_NO_SPACE, "free");
 	sample_refuse(s, "vxassist -g data growby v 10m d9", MSG_DISK_MEDIA_UNKNOWN, "d9");
 	sample_refuse(s, "vxassist -g data growby nosuch 10m", MSG_VOLUME_UNKNOWN, "nosuch");
-	sample_refuse(s, "vxassist -g data shrinkto g1 5m", MSG_SHRINK_LOSES, "-f");
+	sample_do(s, "vxassist -g data shrinkto g1 5m"); /* Only the usage type gen needs no -f. */
 	sample_do(s, "vxvol -g data stop v");
 	sample_refuse(s, "vxassist -g data growby v 10m", MSG_VOLUME_NOT_STARTED, "v");
 }
