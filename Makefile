@@ -8,7 +8,7 @@
 #   BUILD_DIR=build/other  compile the programs there, to keep the objects of another compiler apart
 #   SAN=address,undefined  build with sanitizers, in build-san/
 #   FAULTS=1               build daemons that a test can stop at fault points, in build-faults/
-#   PROTOCOL_MAX=29        build programs with another highest cluster protocol, in build-p29/
+#   PROTOCOL_MAX=30        build programs with another highest cluster protocol, in build-p30/
 #   VXHA_CACHE=DIR         keep objects, lint results and released builds there, not in ~/.cache/vxha; empty for no cache
 #
 # The targets, by the file that has them:

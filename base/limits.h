@@ -23,7 +23,7 @@
  */
 #define VX_PROTOCOL_MIN 28
 #ifndef VX_PROTOCOL_MAX
-#define VX_PROTOCOL_MAX 28
+#define VX_PROTOCOL_MAX 29
 #endif
 #define VX_PROTOCOL_TOO_OLD \
 	"the cluster runs a protocol below 28, which this release does not support: upgrade it " \

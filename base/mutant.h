@@ -578,18 +578,20 @@
 	X(T22_FREE, "a disk without a group has no lock that could stop an import") \
 	X(D48_RETRY, "the master tries again to enable a group whose disks refused writes") \
 	X(V139_CACHE, "a restore flushes the cache that has the writes to its source") \
-	X(V230_LATE, "a second mount stays unable to write when the first has ended") \
 	X(V230_JOIN, "a joining node learns who holds a volume") \
-	X(V231_WRITES, "a write to the file fails while another node has the volume mounted") \
 	X(D3_UNREADABLE, "a disk stays in use when one block of its label cannot be read") \
 	X(V23_NARROW, "a read succeeds if the mirrors have different bad blocks in its range") \
 	X(D21_UNREADABLE, "a configuration copy with an unreadable sector is repaired") \
-	X(V231_READER, "a read-only mount that was there beside the holder cannot become writable") \
-	X(V232_WAIT, "a mount waits until the unmount on another node has ended") \
 	X(V232_LOSS, "the device is writable before the fencing of its holder has ended") \
 	X(V232_ASK, "an open finds the device writable if the holder has just unmounted it") \
 	X(V234_FLUSH, "an unmount ends when the devices of the other nodes are writable") \
 	X(V234_READ, "a read of an exclusive volume that has just become free returns when the device is writable") \
+	X(V235_NEW, "a new volume is exclusive") \
+	X(V236_TWO, "a volume that two nodes use does not become exclusive") \
+	X(V236_KEEP, "the node that uses a volume has its lease when it becomes exclusive") \
+	X(V237_FALLBACK, "a mount that has found the device read-only fails") \
+	X(V238_PROTOCOL, "no volume is examined while a node of an earlier release may be away") \
+	X(V238_ONCE, "a volume that several nodes were reading stays shared when they have stopped") \
 	X(V101_KEEP, "the cached writes of a container reach the volume") \
 	X(V101_DIRTY, "no other node gets a volume for which this one has cached writes") \
 	X(V240_READ, "new space reads as zeroes before the pass has reached it") \

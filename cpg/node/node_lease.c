@@ -12,7 +12,7 @@ static void lease_follow(struct node *node, uint64_t before_ms, bool probes)
 	Vx__Ipc msg = VX__IPC__INIT;
 
 	if (before_ms != 0 && lease->core.until_ms == 0) {
-		log_warning("this node or its Corosync was paused: I/O to shared volumes waits "
+		log_warning("this node or its Corosync was paused: I/O in shared groups waits "
 			    "until the "
 			    "node is known to be a member");
 	}

@@ -95,8 +95,8 @@ static bool group_init(struct host *host, const char *kind, uint64_t wanted)
 		}
 	}
 	model.starts_over = true;
-	if (shell_run(host, "vxdg %s%s init data%s", kind, player_has(WITH_LOCAL) ? " -o fss" : "",
-		      disks) != 0) {
+	if (shell_run(host, "vxdg %s%s init data%s newvolumes=shared", kind,
+		      player_has(WITH_LOCAL) ? " -o fss" : "", disks) != 0) {
 		return false;
 	}
 	sites_set_up(host);

@@ -13,6 +13,7 @@
 #include "volio/volume/volume.h"
 
 #define HELPER_US (3 * MS)
+#define SEARCH_US (200 * MS)
 #define PATIENCE_US (2 * SECONDS)
 #define PENDING 1
 
@@ -24,6 +25,7 @@ struct device {
 	bool is_read_only, is_changing, is_dirty, has_lost_page;
 	bool is_listed, is_mounted; /* A file system outlives its entry in the mount table. */
 	bool has_reader;	    /* a read-only mount */
+	bool falls_back; /* mount(8) has found the device read-only, and tries it that way */
 	bool open_waits;
 	/* the transfer under way */
 	struct lane_call call;
@@ -164,14 +166,9 @@ static void block_remove(void *front, void *state, void (*done)(void *ctx), void
 static void block_notice(void *ctx)
 {
 	const struct device *device = ctx;
-	const bool is_ending = device->is_mounted && !device->volume->conf->exclusive;
 
-	holder_set_reader(device->volume, device->has_reader);
 	holder_set_found(device->volume,
-			 device->is_listed ? VX__USE_KIND__USE_HELD
-			 : is_ending	   ? VX__USE_KIND__USE_ENDING
-					   : VX__USE_KIND__USE_NONE,
-			 "mounted");
+			 device->is_listed && block_lease_is_held(device->volume) ? "mounted" : "");
 }
 
 static void block_find_mounts(void *device, struct gather *)
@@ -184,7 +181,22 @@ static void block_find_user(void *ctx, struct gather *)
 	const struct device *device = ctx;
 
 	opens_use(&device->volume->group->iod->opens, device->volume, 0,
-		  device->is_mounted ? "mounted" : "");
+		  device->is_mounted || device->has_reader ? "mounted" : "");
+}
+
+static void block_look(void *front, const Vx__IodQuery *, struct gather *gather)
+{
+	for (struct device *device = LIST_FIRST(&devices); device != NULL;
+	     device = LIST_NEXT(device, link)) {
+		if (device->vxiod->alive && device->volume->group->iod == front) {
+			block_find_user(device, gather);
+		}
+	}
+}
+
+static void block_on_searched(void *gather)
+{
+	gather_end(gather, 0, "");
 }
 
 static void block_cache(void *ctx, enum front_cache_step step, struct gather *gather)
@@ -196,7 +208,15 @@ static void block_cache(void *ctx, enum front_cache_step step, struct gather *ga
 		device->is_dirty = false;
 	}
 	gather_add(gather);
-	gather_end(gather, device->is_dirty && step != FRONT_CACHE_USERS ? -ESTALE : 0, "");
+	if (step == FRONT_CACHE_USERS) { /* It reads all of /proc. */
+		world_later(SEARCH_US, device->vxiod, block_on_searched, gather);
+		return;
+	}
+	if (step == FRONT_CACHE_CLAIM) {
+		gather_end(gather, device->is_mounted || device->falls_back ? -EBUSY : 0, "");
+		return;
+	}
+	gather_end(gather, device->is_dirty ? -ESTALE : 0, "");
 }
 
 static void block_where(void *, const struct volume *volume, char *out, size_t size)
@@ -224,6 +244,7 @@ const struct front_ops front_sim_block = { .name = "block",
 					   .stop = block_stop,
 					   .add = block_add,
 					   .remove = block_remove,
+					   .look = block_look,
 					   .find_user = block_find_user,
 					   .find_mounts = block_find_mounts,
 					   .follow_holder = block_follow,
@@ -307,11 +328,23 @@ static void mount_on_read(struct device *device, int error)
 	}
 }
 
+static void mount_on_fallback(struct device *device, int error)
+{
+	if (error == 0) {
+		world_fail("EXPECT the mount has come up read-only");
+	}
+	device->falls_back = false;
+	transfer_end(device, error);
+}
+
 static void mount_begin(void *ctx)
 {
 	struct device *device = ctx;
 
-	if (device->is_read_only) {
+	if (device->is_read_only && device->volume->conf->exclusive) {
+		device->falls_back = true;
+		transfer(device, IO_READ, mount_on_fallback);
+	} else if (device->is_read_only) {
 		transfer_end(device, -EROFS);
 	} else {
 		device->is_mounted = true;
@@ -326,10 +359,7 @@ void block_play_mount(const struct step *step)
 
 void block_play_mount_read_only(const struct step *step)
 {
-	struct device *device = step_device(step);
-
-	device->has_reader = true;
-	world_later(step->lag_us + MS, device->vxiod, block_notice, device);
+	step_device(step)->has_reader = true;
 }
 
 static void unmount_end(void *ctx)

@@ -495,9 +495,9 @@ void moves_play_begin(const struct step *step)
 	kind = player_has(WITH_SHARED) ? "-s" : "";
 	home = step_host(step);
 	estate.is_played = true;
-	must("vxdg %s init data d1=%s d2=%s d3=%s d4=%s d5=%s d6=%s", kind, san.disk[0].name,
-	     san.disk[1].name, san.disk[2].name, san.disk[3].name, san.disk[4].name,
-	     san.disk[5].name);
+	must("vxdg %s init data d1=%s d2=%s d3=%s d4=%s d5=%s d6=%s newvolumes=shared", kind,
+	     san.disk[0].name, san.disk[1].name, san.disk[2].name, san.disk[3].name,
+	     san.disk[4].name, san.disk[5].name);
 	estate.is_set_up = true;
 	must("vxassist -g data make v 2m layout=mirror logtype=drl d1 d2");
 	must("vxassist -g data make w 2m d4");

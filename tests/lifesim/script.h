@@ -13,7 +13,7 @@
 /* The bits follow the order of the words. */
 #define FEATURE_WORDS \
 	"shared takeover sites relayout repairs moves holes-ignored coordinators local ioship " \
-	"reservations fencings ahead mixed devices used wait-for-all qdevice parts"
+	"reservations fencings ahead mixed devices used wait-for-all qdevice parts undeclared"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,
@@ -34,6 +34,7 @@ enum script_feature {
 	WITH_WAIT_FOR_ALL = 1 << 16,
 	WITH_QDEVICE = 1 << 17,
 	WITH_PARTS = 1 << 18,
+	WITH_UNDECLARED = 1 << 19,
 };
 
 #define HOST_WORDS "a b c master slave"

@@ -201,7 +201,7 @@ static void freeze_find_users(struct worker_job *job)
 {
 	struct freeze *freeze = (struct freeze *)job;
 
-	users_find_mounts(freeze->user, freeze->count);
+	users_find(freeze->user, freeze->count, USERS_MOUNTS, nullptr);
 }
 
 static void freeze_on_users(struct worker_job *job)

@@ -180,12 +180,17 @@ static void suspension_clean(struct volume *volume, struct gather *gather)
 	}
 }
 
-/* V46: who has it open keeps it, so it cannot become exclusive. Else nobody opens it before it is. */
+static void suspension_keep(struct volume *volume, struct gather *)
+{
+	volume->is_kept = true;
+}
+
+/* V46: nobody opens it before the change. Only the node that has voted as its user may have it open (V236). */
 static void suspension_close(struct volume *volume, struct gather *gather)
 {
 	char reason[VX_REASON_MAX];
 
-	if (opens_text_of(&volume->group->iod->opens, volume, reason, sizeof(reason)) > 0) {
+	if (!volume->is_kept && opens_text_of(&volume->group->iod->opens, volume, reason, sizeof(reason)) > 0) {
 		gather_add(gather);
 		gather_end(gather, -VX_E_OPEN, reason);
 	}
@@ -244,6 +249,7 @@ static void suspension_drained(struct gather *gather)
 	suspension_each(suspension, asked->clean_rid, asked->n_clean_rid, suspension_clean);
 	suspension_each(suspension, asked->saved_rid, asked->n_saved_rid, volume_save);
 	suspension_each(suspension, asked->cleared_rid, asked->n_cleared_rid, volume_clear_marks);
+	suspension_each(suspension, asked->kept_rid, asked->n_kept_rid, suspension_keep);
 	suspension_each(suspension, asked->closed_rid, asked->n_closed_rid, suspension_close);
 	suspension_each(suspension, asked->logged_rid, asked->n_logged_rid, volume_is_even);
 	suspension_each(suspension, asked->split_rid, asked->n_split_rid, volume_prepare_split);
@@ -340,6 +346,7 @@ void suspend_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 	if (request->txid.len > ID_BYTES || request->n_vol_rid > VX_VOLUMES_MAX ||
 	    request->n_clean_rid > request->n_vol_rid ||
 	    request->n_closed_rid > request->n_vol_rid ||
+	    request->n_kept_rid > request->n_closed_rid ||
 	    request->n_settled_rid > request->n_vol_rid ||
 	    request->n_split_rid > request->n_vol_rid ||
 	    request->n_point_rid > request->n_vol_rid ||

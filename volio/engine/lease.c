@@ -36,32 +36,26 @@ static void lease_want(struct vio *vio)
 /* V231 */
 static bool lease_refuses(const struct io_request *request)
 {
-	const uint32_t guards = (request->of_block_device ? GUARD_DEVICE : 0) |
-				(LIFE_MUTANT(V231_WRITES) ? 0 : GUARD_WRITES);
-
-	return request->kind != IO_READ && (request->vio->lease.guard & guards) != 0;
+	return request->kind != IO_READ && request->vio->lease.is_read_only;
 }
 
 static bool lease_allows(struct io_request *request)
 {
 	struct vio *vio = request->vio;
 	struct vio_lease *lease = &vio->lease;
-	const bool is_required = lease->required && request->of_block_device;
-	const bool waits = (lease->guard & GUARD_WAITS) != 0 &&
-			   (request->of_block_device || request->kind != IO_READ);
 
 	if (request->kind == IO_FLUSH ||
 	    vio->dead != 0) { /* A flush neither shows nor changes data. */
 		return true;
 	}
 	if (lease_refuses(request)) {
-		request->done(request, request->of_block_device ? -EIO : -EROFS);
+		request->done(request, -EIO);
 		return false;
 	}
-	if (!is_required && !waits) {
+	if (!lease->required) {
 		return true;
 	}
-	if (is_required && lease->granted) {
+	if (lease->granted) {
 		lease_use(request);
 		return true;
 	}
@@ -70,6 +64,9 @@ static bool lease_allows(struct io_request *request)
 	}
 	lease_want(vio);
 	TAILQ_INSERT_TAIL(&lease->waiting, request, link);
+	if (lease->is_read_only) {
+		atomic_store(&lease->last_early, request);
+	}
 	return false;
 }
 
@@ -84,7 +81,8 @@ static bool flush_admit(struct io_request *request)
 		request->kind == IO_FLUSH ||
 		(request->kind == IO_WRITE && request->durable && request->vio->in_flight == 0);
 
-	if (!is_flush || lease->flush_waits.fn == NULL || LIFE_MUTANT(V234_FLUSH)) {
+	if (!is_flush || !lease->required || lease->flush_waits.fn == NULL ||
+	    LIFE_MUTANT(V234_FLUSH)) {
 		return true;
 	}
 	lane->mount_changes += table.fd != 0 && poll(&table, 1, 0) > 0;
@@ -116,11 +114,8 @@ void lease_run_flushes(struct lane_call *call)
 
 bool lease_admit(struct io_request *request)
 {
-	if (request->transfer != NULL || request->vio->dead != 0) {
+	if (!request->of_block_device || request->transfer != NULL || request->vio->dead != 0) {
 		return true;
-	}
-	if (!request->of_block_device) {
-		return lease_allows(request);
 	}
 	atomic_store_explicit(&request->vio->lease.was_used, true, memory_order_relaxed);
 	return flush_admit(request) && lease_allows(request);
@@ -139,17 +134,22 @@ void lease_run_answer(struct lane_call *call)
 	struct vio_lease *lease = &call->vio->lease;
 	struct io_request_list waiting = TAILQ_HEAD_INITIALIZER(waiting);
 	struct io_request *request;
+	const struct io_request *last_early = atomic_exchange(&lease->last_early, nullptr);
+	bool fails_early = last_early != nullptr && (call->bits & ANSWER_FAILS_EARLY) != 0;
 	int error = call->result;
 
-	lease->granted = error == 0 && call->bits != 0;
+	lease->granted = error == 0 && (call->bits & ANSWER_GRANTED) != 0;
 	lease->asked = false;
 	atomic_store(&lease->write_waits, false);
 	TAILQ_CONCAT(&waiting, &lease->waiting, link);
 	/* This reaches the main thread before the mail of any request that done() submits. */
 	lane_call_end(call, 0);
 	while ((request = TAILQ_FIRST(&waiting)) != NULL) {
+		const bool fails = fails_early || error != 0 || lease_refuses(request);
+
 		TAILQ_REMOVE(&waiting, request, link);
-		if (error != 0 || lease_refuses(request)) {
+		fails_early &= request != last_early;
+		if (fails) {
 			request->done(request, error ?: -EIO);
 		} else {
 			lease_use(request);

@@ -11,23 +11,24 @@
 
 #include "volio/engine/lane.h"
 
-/* V231: what the use of the volume on another node means here. */
-enum lease_guard {
-	GUARD_WRITES = 1 << 0, /* All writes fail. */
-	GUARD_DEVICE = 1 << 1, /* The block device's writes fail. */
-	GUARD_WAITS = 1 << 2,  /* Writes, and all requests of the block device, wait. */
+enum lease_answer {
+	ANSWER_GRANTED = 1 << 0,
+	ANSWER_FAILS_EARLY = 1 << 1, /* The requests up to last_early fail. */
 };
 
 struct vio_lease {
-	_Atomic uint32_t guard;	   /* enum lease_guard; set by the main thread */
-	atomic_bool was_used;	   /* by the block device, since the main thread has cleared this */
-	atomic_bool required;	   /* set by the main thread */
+	atomic_bool
+		is_read_only; /* V231: the block device, for another node; set by the main thread */
+	atomic_bool was_used; /* by the block device, since the main thread has cleared this */
+	atomic_bool required; /* set by the main thread */
 	_Atomic uint32_t admitted; /* counts the requests that have used it */
 	atomic_bool write_waits;   /* a request that changes data waits for the answer (V101) */
 	bool granted;
 	bool asked;	 /* the mail was posted, and its answer has not come */
 	uint32_t active; /* requests that are using it */
 	struct io_request_list waiting;
+	/* V237: the last of them that came while the block device was read-only */
+	const struct io_request *_Atomic last_early;
 	struct mail wanted; /* to the main thread, when a request or an open needs it */
 
 	/* V234: flushes that wait after a change of the mount table */
@@ -45,8 +46,8 @@ void lease_run_flushes(struct lane_call *call);
 /* V101: posts the mail as a request would, unless the lease is granted or has been asked for. */
 void lease_run_want(struct lane_call *call);
 /*
- * The answer to the mail, as a lane call. With call->result 0 the waiting requests go on, and the
- * lease stays granted if call->bits is not 0. Otherwise they fail with that error.
+ * The answer to the mail, as a lane call. With call->result 0 the waiting requests go on as
+ * call->bits says (enum lease_answer). Otherwise they fail with that error.
  */
 void lease_run_answer(struct lane_call *call);
 /*

@@ -18,17 +18,19 @@ struct block_search {
 	struct loop_timer timer;
 	int mount_table; /* /proc/self/mountinfo, which reports changes; -1: none */
 	struct use_search *running;
-	bool needs_mounts; /* The next search covers all devices. */
+	bool needs_mounts; /* The mount table has changed. */
+	bool is_stirred;   /* A search was wanted while this one ran. */
 	struct gather **waiting;
 	size_t waiting_count;
 };
 
 struct block_use {
-	pid_t pid; /* of the last user that was found; 0: it was no process */
-	bool is_mounted, is_mounted_here;
-	bool is_unmounting; /* A job waits for that. */
-	bool is_stirred;    /* It has had I/O or an event since the last search. */
-	uint64_t stirred_ms, due_ms, pause_ms, counts_ms;
+	struct user user;     /* that the last search has found */
+	size_t subject;	      /* its place in the running search, from 1 */
+	bool is_stirred;      /* It has had I/O or an event since the last search. */
+	uint64_t used_ms;     /* when that I/O was noticed */
+	uint64_t reported_ms; /* its last open, close or unmount */
+	uint64_t due_ms, counts_ms;
 };
 
 /* block_opens.c */
@@ -111,7 +113,7 @@ void block_look(void *state, const Vx__IodQuery *query, struct gather *gather);
 void block_on_leave(void *ctx);
 void block_find_user(void *device, struct gather *gather);
 void block_cache(void *what, enum front_cache_step step, struct gather *gather);
-/* block_holder.c: finds this node's uses of shared volumes (V230). */
+/* block_holder.c: finds this node's uses of exclusive volumes (V230). */
 [[nodiscard]] int block_search_start(struct block_front *front);
 void block_search_stop(struct block_front *front);
 void block_search_stir(struct block_device *device); /* It was opened or closed. */

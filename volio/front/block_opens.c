@@ -28,7 +28,7 @@ static bool opens_need_watch(const struct block_device *device)
 	const struct volume *volume = device->volume;
 
 	return volume != NULL && device->nodes.wanted && device->work != BLOCK_NODES_UPDATE &&
-	       volume->group->shared && (volume->conf->exclusive || holder_is_other(volume));
+	       volume->vio->lease.required;
 }
 
 void block_opens_follow(struct block_device *device)

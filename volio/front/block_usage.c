@@ -28,7 +28,7 @@ static void block_look_run(struct worker_job *job)
 {
 	struct block_look *look = (struct block_look *)job;
 
-	users_find(look->user, look->count);
+	users_find(look->user, look->count, USERS_OPENS, nullptr);
 	block_users_probe(look->user, look->anchor, look->count);
 }
 
@@ -146,7 +146,7 @@ static void block_probe_run(struct worker_job *job)
 {
 	struct block_probe *probe = (struct block_probe *)job;
 
-	users_find(&probe->user, 1);
+	users_find(&probe->user, 1, USERS_OPENS, nullptr);
 	block_users_probe(&probe->user, &probe->anchor, 1);
 	/* Without its anchor the device is detached, and only a user keeps it. */
 	if (probe->user.who[0] == '\0' && access(probe->anchor, F_OK) != 0) {
@@ -158,17 +158,24 @@ static void block_probe_run(struct worker_job *job)
 	}
 }
 
+static bool step_finds_user(enum front_cache_step step)
+{
+	return step != FRONT_CACHE_DIRTY && step != FRONT_CACHE_CLAIM;
+}
+
 static void block_cache_run(struct worker_job *job)
 {
 	struct block_probe *probe = (struct block_probe *)job;
+	static const enum loop_verb verbs[] = { [FRONT_CACHE_INSPECT] = LOOP_CACHE_INSPECT,
+						[FRONT_CACHE_DIRTY] = LOOP_CACHE_INSPECT,
+						[FRONT_CACHE_CLAIM] = LOOP_CACHE_CLAIM,
+						[FRONT_CACHE_PURGE] = LOOP_CACHE_PURGE };
 
 	if (probe->step != FRONT_CACHE_USERS) {
-		probe->error = block_users_call(probe->anchor, probe->step == FRONT_CACHE_PURGE
-								       ? LOOP_CACHE_PURGE
-								       : LOOP_CACHE_INSPECT);
+		probe->error = block_users_call(probe->anchor, verbs[probe->step]);
 	}
-	if (probe->step != FRONT_CACHE_DIRTY) {
-		users_find(&probe->user, 1);
+	if (step_finds_user(probe->step)) {
+		users_find(&probe->user, 1, USERS_OPENS, nullptr);
 	}
 }
 
@@ -176,7 +183,7 @@ static void block_probed(struct worker_job *job)
 {
 	struct block_probe *probe = (struct block_probe *)job;
 
-	if (job->error == 0 && probe->step != FRONT_CACHE_DIRTY) {
+	if (job->error == 0 && step_finds_user(probe->step)) {
 		opens_use(&probe->volume->group->iod->opens, probe->volume, probe->user.pid,
 			  probe->user.who);
 	}

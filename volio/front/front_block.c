@@ -215,7 +215,7 @@ static void block_job_run(struct worker_job *job)
 		snprintf(device->step.reason, sizeof(device->step.reason), "its read-only flag cannot be changed: %s",
 			 vx_strerror(device->step.error));
 	} else if (device->work == BLOCK_FIND_USER) {
-		users_find(&user, 1);
+		users_find(&user, 1, USERS_OPENS, nullptr);
 		block_users_probe(&user, &device->nodes.anchor, 1);
 		device->replace = user.who[0] == '\0';
 	} else {
@@ -504,8 +504,7 @@ static void block_remove(void *state, void *what, void (*done)(void *ctx), void 
 	(void)state;
 	device->front->going++;
 	device->volume = NULL;
-	holder_set_found(volume, VX__USE_KIND__USE_NONE, "");
-	holder_set_reader(volume, false);
+	holder_set_found(volume, "");
 	holder_set_protected(volume, false);
 	device->done = done;
 	device->ctx = ctx;

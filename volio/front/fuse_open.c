@@ -30,12 +30,6 @@ static void fuse_opened(struct opening *opening, int error, const char *)
 	if (error == 0 && opening->look) { /* A full list is no reason for the monitor to fail. */
 		(void)opens_add(opens, NULL, ask->pid, opening->how, false, &opening->entry);
 	}
-	if (error == 0 && ask->write && !opening->of_loop &&
-	    holder_is_other(opening->entry->volume)) {
-		opens_remove(opens, opening->entry);
-		fuse_log_refusal(device, ask->pid, "another node has it mounted");
-		error = -ETXTBSY; /* V231 */
-	}
 	ask->handle = (uint64_t)(uintptr_t)opening->entry |
 		      (opening->of_loop ? FUSE_HANDLE_OF_LOOP : 0) |
 		      (opening->look ? FUSE_HANDLE_OF_PROBE : 0);
@@ -75,7 +69,7 @@ static void fuse_guard_run(struct worker_job *job)
 {
 	struct fuse_guard *guard = (struct fuse_guard *)job;
 
-	users_find_mount(&guard->user, guard->device->path);
+	users_find(&guard->user, 1, USERS_MOUNTS, guard->device->path);
 	block_users_probe(&guard->user, &guard->anchor, 1);
 }
 

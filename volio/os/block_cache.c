@@ -15,6 +15,7 @@
 #define SYS_cachestat 451 /* Older headers lack cachestat(2). */
 #endif
 
+#define FALLBACK_US 10000 /* V237: between the two attempts of mount(8) */
 #define UNMOUNT_TRIES 200
 #define UNMOUNT_PAUSE_US 5000
 
@@ -53,6 +54,17 @@ int block_cache_inspect(const char *path)
 	return error;
 }
 
+int block_cache_probe_claim(const char *path)
+{
+	int fd = open(path, O_RDONLY | O_EXCL | O_NONBLOCK | O_CLOEXEC);
+
+	if (fd < 0) {
+		return open_failure();
+	}
+	close(fd);
+	return 0;
+}
+
 int block_cache_purge(const char *path)
 {
 	int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
@@ -77,11 +89,19 @@ int block_cache_protect(const char *path, bool is_read_only)
 		return open_failure();
 	}
 
-	const bool is_done =
-		(is_read_only || ioctl(fd, BLKFLSBUF, 0) == 0) && ioctl(fd, BLKROSET, &flag) == 0;
-	const int error = is_done ? 0 : -errno;
+	/* BLKFLSBUF would wait for a mount whose first read waits for this call. The writes fail.
+	 */
+	if (!is_read_only) {
+		(void)sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WRITE_AND_WAIT);
+		(void)posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED);
+	}
+
+	const int error = ioctl(fd, BLKROSET, &flag) == 0 ? 0 : -errno;
 
 	close(fd);
+	if (!is_read_only) {
+		usleep(FALLBACK_US);
+	}
 	return error == 0 && is_dirty ? -ESTALE : error;
 }
 

@@ -12,6 +12,11 @@
  * or the node does not exist at present.
  */
 [[nodiscard]] int block_cache_inspect(const char *path);
+/*
+ * Returns -EBUSY if the device is claimed. Unlike loopdev_probe_claim() it does not wait for the
+ * lock of udev, whose read may wait for the result.
+ */
+[[nodiscard]] int block_cache_probe_claim(const char *path);
 /* Writes the dirty pages back, whether that succeeds or not, and drops the pages. 0 or -errno. */
 [[nodiscard]] int block_cache_purge(const char *path);
 /*

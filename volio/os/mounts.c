@@ -49,7 +49,7 @@ void mounts_each(const char *process, void (*fn)(void *ctx, const struct mounts_
 			mounts_unescape(source);
 			fn(ctx,
 			   &(struct mounts_entry){ makedev(major, minor), point, type, source, id,
-						   strcmp(mode, "ro") == 0, strcmp(process, "self") == 0 });
+						   strcmp(mode, "ro") == 0 });
 		}
 	}
 	if (file != NULL) {

@@ -12,7 +12,6 @@ struct mounts_entry {
 	const char *point, *type, *source;
 	unsigned long id;
 	bool is_read_only; /* the file system, not only this mount of it */
-	bool is_here;	   /* in the name space of this process */
 };
 
 /* Calls fn for each mount in the name space of a process, a number or "self", in the order in which

@@ -14,25 +14,14 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "base/limits.h"
 #include "base/paths.h"
+#include "base/proto.h"
 #include "base/device/sysfs.h"
 #include "base/text.h"
 #include "volio/os/mounts.h"
 
 #define USERS_SPACES_MAX 64 /* name spaces of mounts that are known; others are read again */
-
-struct namespaces {
-	ino_t space[USERS_SPACES_MAX];
-	size_t count;
-};
-
-struct users {
-	struct user *user;
-	size_t count;
-	struct namespaces seen;
-	const char *file; /* not NULL: only mounts count, also those of a loop device on this file */
-	bool has_gfs2;
-};
 
 void users_command(pid_t pid, char *out, size_t size)
 {
@@ -53,7 +42,7 @@ void users_command(pid_t pid, char *out, size_t size)
 }
 
 /* The user of a partition uses its whole device. */
-dev_t users_whole_device(dev_t device)
+static dev_t users_whole_device(dev_t device)
 {
 	char dir[PATH_MAX], parent[PATH_MAX], number[32];
 
@@ -63,15 +52,12 @@ dev_t users_whole_device(dev_t device)
 		       : device;
 }
 
-static struct user *users_of(const struct users *users, dev_t device)
+static struct user_row *users_add(struct users *users, dev_t device, pid_t pid)
 {
-	device = users_whole_device(device);
-	for (size_t i = 0; i < users->count; i++) {
-		if (users->user[i].device == device && users->user[i].who[0] == '\0') {
-			return &users->user[i];
-		}
-	}
-	return NULL;
+	const struct user_row row = { .user = { .device = users_whole_device(device), .part = users->depth, .pid = pid } };
+
+	PROTO_ADD(users->row, users->count, row);
+	return &users->row[users->count - 1];
 }
 
 static dev_t users_block_device(int folder, const char *name)
@@ -84,41 +70,65 @@ static dev_t users_block_device(int folder, const char *name)
 		       : 0;
 }
 
-static bool users_is_loop_on(dev_t device, const char *file)
+/* ---- mounts ---- */
+
+static uint64_t sysfs_number(const char *dir, const char *name)
+{
+	char text[32];
+
+	return sysfs_read(dir, name, text, sizeof(text)) ? strtoull(text, NULL, 10) : 0;
+}
+
+/* mount(8) sets up a loop device for the file of a volume. */
+static void users_locate(struct user_row *row)
 {
 	char dir[PATH_MAX], backing[PATH_MAX];
 
-	return major(device) == LOOP_MAJOR && sysfs_block_dir(device, dir) == 0 &&
-	       sysfs_read(dir, "loop/backing_file", backing, sizeof(backing)) && strcmp(backing, file) == 0;
+	if (row->mounted != row->user.device && sysfs_block_dir(row->mounted, dir) == 0) {
+		row->start_sectors = sysfs_number(dir, "start");
+	}
+	if (major(row->user.device) == LOOP_MAJOR && sysfs_block_dir(row->user.device, dir) == 0 &&
+	    sysfs_read(dir, "loop/backing_file", backing, sizeof(backing))) {
+		row->file = proto_string(backing);
+		row->start_sectors += sysfs_number(dir, "loop/offset") / VX_SECTOR;
+	}
 }
+
+struct namespace {
+	struct users *users;
+	const char *process;
+};
 
 /* Some file systems have a device number of their own: then by what was mounted. */
-dev_t users_mounted_device(const struct mounts_entry *mount)
-{
-	if (major(mount->device) != 0) {
-		return mount->device;
-	}
-	return strncmp(mount->source, "/dev/", 5) == 0 ? users_block_device(AT_FDCWD, mount->source) : 0;
-}
-
 static void users_on_mount(void *ctx, const struct mounts_entry *mount)
 {
-	const struct users *users = ctx;
-	const dev_t device = users_mounted_device(mount);
-	struct user *user = users_of(users, mount->device);
+	const struct namespace *space = ctx;
+	const dev_t device = major(mount->device) != 0		    ? mount->device :
+			     strncmp(mount->source, "/dev/", 5) == 0 ? users_block_device(AT_FDCWD, mount->source) :
+								       0;
 	char point[USERS_WHO_MAX];
 
-	if (user == NULL && device != 0 && device != mount->device) {
-		user = users_of(users, device);
+	if (device == 0) {
+		return;
 	}
-	if (user == NULL && users->file != NULL && users_is_loop_on(device, users->file)) {
-		user = users->user;
-	}
-	if (user != NULL) {
-		text_escape(mount->point, point, sizeof(point));
-		snprintf(user->who, sizeof(user->who), "mounted at %.100s", point);
-	}
+
+	struct user_row *row = users_add(space->users, device, 0);
+
+	row->mounted = device;
+	row->mount_id = mount->id;
+	row->is_read_only = mount->is_read_only;
+	row->point = proto_string(mount->point);
+	snprintf(row->process, sizeof(row->process), "%.15s", space->process);
+	text_escape(mount->type, row->type, sizeof(row->type));
+	text_escape(mount->point, point, sizeof(point));
+	snprintf(row->user.who, sizeof(row->user.who), "mounted at %.100s", point);
+	users_locate(row);
 }
+
+struct namespaces {
+	ino_t space[USERS_SPACES_MAX];
+	size_t count;
+};
 
 /* Returns true if the process has a mount namespace that is not yet in the set, and adds it. */
 static bool namespaces_add(struct namespaces *seen, const char *process)
@@ -141,31 +151,7 @@ static bool namespaces_add(struct namespaces *seen, const char *process)
 	return true;
 }
 
-static void users_mounts(struct users *users, const char *process)
-{
-	if (namespaces_add(&users->seen, process)) {
-		mounts_each(process, users_on_mount, users);
-	}
-}
-
-void users_each_mount(void (*fn)(void *ctx, const struct mounts_entry *mount), void *ctx)
-{
-	struct namespaces seen = { .count = 0 };
-	const struct dirent *entry;
-	DIR *folder = opendir("/proc");
-
-	(void)namespaces_add(&seen, "self");
-	mounts_each("self", fn, ctx);
-	while (folder != NULL && (entry = readdir(folder)) != NULL) {
-		if (entry->d_name[0] >= '1' && entry->d_name[0] <= '9' &&
-		    namespaces_add(&seen, entry->d_name)) {
-			mounts_each(entry->d_name, fn, ctx);
-		}
-	}
-	if (folder != NULL) {
-		closedir(folder);
-	}
-}
+/* ---- opens ---- */
 
 /* udev looks into every block device that somebody has written to, and goes; so does our own
  * helper. */
@@ -177,38 +163,41 @@ static bool users_passes_by(const char *command)
 }
 
 /*
- * GFS2 ignores AT_STATX_DONT_SYNC, and takes a cluster lock for each statx(). That can need I/O to a volume which stays
- * suspended until this search has ended. So where GFS2 is loaded, the search looks only at the open files below /dev.
+ * GFS2 and OCFS2 ignore AT_STATX_DONT_SYNC, and take a cluster lock for each statx(). That can need I/O to a volume which stays
+ * suspended until this search has ended. So where one of them is loaded, the search looks only at the open files below /dev.
  */
-static bool users_may_stat(int folder, const char *name, bool has_gfs2)
+static bool users_may_stat(int folder, const char *name, bool only_dev)
 {
 	char target[sizeof("/dev/") - 1];
 
-	return !has_gfs2 ||
+	return !only_dev ||
 	       (readlinkat(folder, name, target, sizeof(target)) == sizeof(target) && memcmp(target, "/dev/", sizeof(target)) == 0);
 }
 
-static void users_files(struct users *users, const char *process)
+static bool users_has_cluster_file_system(void)
 {
-	char path[64], command[USERS_WHO_MAX];
+	return access("/sys/fs/gfs2", F_OK) == 0 || access("/sys/fs/ocfs2", F_OK) == 0;
+}
+
+static void users_files(struct users *users, pid_t pid, bool only_dev)
+{
+	char path[64], command[USERS_WHO_MAX] = "";
 	const struct dirent *entry;
 
-	snprintf(path, sizeof(path), "/proc/%.32s/fd", process);
+	snprintf(path, sizeof(path), "/proc/%d/fd", (int)pid);
 
 	DIR *folder = opendir(path);
 
 	while (folder != NULL && (entry = readdir(folder)) != NULL) {
-		dev_t device = entry->d_name[0] != '.' && users_may_stat(dirfd(folder), entry->d_name, users->has_gfs2) ?
+		dev_t device = entry->d_name[0] != '.' && users_may_stat(dirfd(folder), entry->d_name, only_dev) ?
 				       users_block_device(dirfd(folder), entry->d_name) :
 				       0;
-		struct user *user = device != 0 ? users_of(users, device) : NULL;
 
-		if (user != NULL) {
-			users_command(atoi(process), command, sizeof(command));
-			if (!users_passes_by(command)) {
-				memcpy(user->who, command, sizeof(user->who));
-				user->pid = atoi(process);
-			}
+		if (device != 0 && command[0] == '\0') {
+			users_command(pid, command, sizeof(command));
+		}
+		if (device != 0 && !users_passes_by(command)) {
+			memcpy(users_add(users, device, pid)->user.who, command, sizeof(command));
 		}
 	}
 	if (folder != NULL) {
@@ -277,61 +266,31 @@ static void users_loops(struct users *users)
 		    sysfs_read(found.gl_pathv[i], "backing_file", backing, sizeof(backing))) {
 			device = users_backing_device(backing);
 		}
-
-		struct user *user = device != 0 ? users_of(users, device) : NULL;
-
-		if (user != NULL) {
-			snprintf(user->who, sizeof(user->who), "%.*s is on it",
+		if (device != 0) {
+			snprintf(users_add(users, device, 0)->user.who, USERS_WHO_MAX, "%.*s is on it",
 				 (int)strcspn(name, "/"), name);
 		}
 	}
 	globfree(&found);
 }
 
-static bool users_are_found(const struct users *users)
-{
-	for (size_t i = 0; i < users->count; i++) {
-		if (users->user[i].who[0] == '\0') {
-			return false;
-		}
-	}
-	return true;
-}
+/* ---- the table ---- */
 
-static void users_search(struct user *user, size_t count, const char *file)
+static void users_scan_processes(struct users *users)
 {
-	struct users users = { .user = user, .count = count, .file = file, .has_gfs2 = access("/sys/fs/gfs2", F_OK) == 0 };
+	const bool only_dev = users_has_cluster_file_system();
+	struct namespaces seen = { .count = 0 };
 	const struct dirent *entry;
-
-	for (size_t i = 0; i < count; i++) {
-		struct users one = { .user = &user[i], .count = 1, .has_gfs2 = users.has_gfs2 };
-		char process[16];
-
-		snprintf(process, sizeof(process), "%d", (int)user[i].pid);
-		user[i].pid = 0;
-		user[i].who[0] = '\0';
-		users_holders(&user[i]);
-		if (strcmp(process, "0") != 0) {
-			users_files(&one, process);
-		}
-	}
-	if (users_are_found(&users)) {
-		return;
-	}
-	if (file == NULL) {
-		users_loops(&users);
-	}
-	users_mounts(&users, "self"); /* people know these names */
-
 	DIR *folder = opendir("/proc");
 
-	while (folder != NULL && !users_are_found(&users) && (entry = readdir(folder)) != NULL) {
-		if (entry->d_name[0] >= '1' && entry->d_name[0] <= '9' &&
-		    atoi(entry->d_name) != getpid()) {
-			users_mounts(&users, entry->d_name);
-			if (file == NULL) {
-				users_files(&users, entry->d_name);
-			}
+	(void)namespaces_add(&seen, "self");
+	while (folder != NULL && (entry = readdir(folder)) != NULL) {
+		const pid_t pid = atoi(entry->d_name);
+
+		if (pid > 0 && users->depth == USERS_MOUNTS && namespaces_add(&seen, entry->d_name)) {
+			mounts_each(entry->d_name, users_on_mount, &(struct namespace){ users, entry->d_name });
+		} else if (pid > 0 && users->depth == USERS_OPENS && pid != getpid()) {
+			users_files(users, pid, only_dev);
 		}
 	}
 	if (folder != NULL) {
@@ -339,17 +298,72 @@ static void users_search(struct user *user, size_t count, const char *file)
 	}
 }
 
-void users_find(struct user *user, size_t count)
+void users_scan(struct users *users, enum users_depth depth)
 {
-	users_search(user, count, NULL);
+	while (users->depth < depth) {
+		if (++users->depth == USERS_OWN_MOUNTS) {
+			mounts_each("self", users_on_mount, &(struct namespace){ users, "self" });
+			continue;
+		}
+		if (users->depth == USERS_OPENS) {
+			users_loops(users);
+		}
+		users_scan_processes(users);
+	}
 }
 
-void users_find_mounts(struct user *user, size_t count)
+void users_free(struct users *users)
 {
-	users_search(user, count, "");
+	for (size_t i = 0; i < users->count; i++) {
+		free(users->row[i].point);
+		free(users->row[i].file);
+	}
+	free(users->row);
 }
 
-void users_find_mount(struct user *user, const char *file)
+bool users_is_mount_of(const struct user_row *row, dev_t device, const char *file)
 {
-	users_search(user, 1, file);
+	return row->point != NULL && (row->user.device == device || (file != NULL && row->file != NULL && strcmp(row->file, file) == 0));
+}
+
+static bool users_take(const struct users *users, enum users_depth depth, const char *file, struct user *user)
+{
+	for (const struct user_row *row = users->row; row < users->row + users->count && row->user.part <= depth; row++) {
+		if (row->user.device == user->device || users_is_mount_of(row, 0, file)) {
+			user->part = row->user.part;
+			user->pid = row->user.pid;
+			memcpy(user->who, row->user.who, sizeof(user->who));
+			return true;
+		}
+	}
+	return false;
+}
+
+void users_look_up(struct users *users, enum users_depth depth, const char *file, struct user *user)
+{
+	struct users last = { .depth = USERS_OPENS };
+
+	if (user->pid != 0) {
+		users_files(&last, user->pid, users_has_cluster_file_system());
+	}
+	*user = (struct user){ .device = user->device };
+	users_holders(user);
+
+	bool is_found = user->who[0] != '\0' || users_take(&last, USERS_OPENS, NULL, user);
+
+	users_free(&last);
+	for (enum users_depth part = USERS_OWN_MOUNTS; !is_found && part <= depth; part++) {
+		users_scan(users, part);
+		is_found = users_take(users, part, file, user);
+	}
+}
+
+void users_find(struct user *user, size_t count, enum users_depth depth, const char *file)
+{
+	struct users users = { 0 };
+
+	for (size_t i = 0; i < count; i++) {
+		users_look_up(&users, depth, file, &user[i]);
+	}
+	users_free(&users);
 }

@@ -1,16 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Who uses a block device, from /proc: the kernel counts them, but does not say who they are.
- * Blocks on nothing that hangs; takes as long as there are processes: for workers.
+ * V47: the table of the users of block devices, from /proc and sysfs. The kernel counts them, but does not say who they
+ * are. Blocks on nothing that hangs; takes as long as there are processes: for workers.
  */
 #ifndef VX_VOLIO_USERS_H
 #define VX_VOLIO_USERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 #include <sys/types.h>
-
-#include "volio/os/mounts.h"
 
 #define LOOP_HELPER_NAME "vxiod-loop" /* argv[0], and what ps shows */
 #define UBLK_HELPER_NAME "vxiod-ublk"
@@ -18,25 +16,51 @@
 
 #define USERS_WHO_MAX 128
 
-struct user {
-	dev_t device;
-	pid_t pid;		 /* 0: who is no process */
-	char who[USERS_WHO_MAX]; /* "fio", "mounted at /mnt", "dm-3 is on it"; "": nobody is found
-				  */
+/* How far the scan goes. It fills each part of the table once, when a question first needs that part. */
+enum users_depth {
+	USERS_NONE,
+	USERS_OWN_MOUNTS, /* in the mount namespace of this process */
+	USERS_MOUNTS,	  /* in all others too */
+	USERS_OPENS,	  /* also the loop devices and the processes that have a device open */
 };
 
-/* Finds one user of each device, but this process. It first tries the pid that a user has. */
-void users_find(struct user *user, size_t count);
-/* The same, but a process that only has the device open does not count, nor does a loop device on it. */
-void users_find_mounts(struct user *user, size_t count);
-/* Finds a mount of user->device (0: none) or of a loop device on file, or another block device on top of the former. */
-void users_find_mount(struct user *user, const char *file);
-/* Calls fn for each mount of each mount namespace, first for those of this process. */
-void users_each_mount(void (*fn)(void *ctx, const struct mounts_entry *mount), void *ctx);
-/* Returns the block device that is mounted, which may be a partition, or 0. */
-dev_t users_mounted_device(const struct mounts_entry *mount);
-/* Returns the device that has the partition, or else the device itself. */
-dev_t users_whole_device(dev_t device);
+struct user {
+	dev_t device;		 /* the whole device, also if the user has only a partition */
+	enum users_depth part;	 /* USERS_NONE: it is no row of the table */
+	pid_t pid;		 /* 0: who is no process */
+	char who[USERS_WHO_MAX]; /* "fio", "mounted at /mnt", "dm-3 is on it"; "": nobody is found */
+};
+
+struct user_row {
+	struct user user;
+	/* The rest is only for a mount. */
+	dev_t mounted; /* the device or its partition */
+	uint64_t start_sectors;
+	unsigned long mount_id;
+	bool is_read_only;
+	char type[32], process[16]; /* That process has it in its namespace. */
+	char *point;
+	char *file; /* NULL, or the device is a loop device on this file */
+};
+
+/* Initialize it with zeroes. */
+struct users {
+	struct user_row *row;
+	size_t count;
+	enum users_depth depth;
+};
+
+void users_scan(struct users *users, enum users_depth depth);
+void users_free(struct users *users);
+/* Returns true if the row is a mount of the device (0: none), or of a loop device on the file (NULL: none). */
+bool users_is_mount_of(const struct user_row *row, dev_t device, const char *file);
+/*
+ * Names one user of user->device, but this process, or else a mount of the file. A block device on top of it counts at any
+ * depth. It first tries the process user->pid.
+ */
+void users_look_up(struct users *users, enum users_depth depth, const char *file, struct user *user);
+/* The same for several devices, with a table of its own. */
+void users_find(struct user *user, size_t count, enum users_depth depth, const char *file);
 /* The name of a process. */
 void users_command(pid_t pid, char *out, size_t size);
 

@@ -23,29 +23,29 @@ bool block_lease_is_held(const struct volume *volume)
 	return volume->lease.state != LEASE_NONE && volume->lease.state != LEASE_ASKING;
 }
 
+/* Calls an operation of the volume's block device, if it has one. */
+#define DEVICE_CALL(volume, operation, ...) \
+	do { \
+		void *device_ = (volume)->device[FRONT_block]; \
+		const struct iod *iod_ = (volume)->group->iod; \
+\
+		if (device_ != NULL && iod_->front_table[FRONT_block]->operation != NULL) { \
+			iod_->front_table[FRONT_block]->operation(device_ __VA_OPT__(, ) \
+									  __VA_ARGS__); \
+		} \
+	} while (false)
+
 static void lease_cache_step(struct volume *volume, enum front_cache_step step,
 			     struct gather *gather, void (*done)(struct gather *gather))
 {
-	const struct iod *iod = volume->group->iod;
-
 	gather_begin(gather, done, NULL);
-	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
-		if (volume->device[id] != NULL && iod->front_table[id]->cache != NULL) {
-			iod->front_table[id]->cache(volume->device[id], step, gather);
-		}
-	}
+	DEVICE_CALL(volume, cache, step, gather);
 	gather_end(gather, 0, NULL);
 }
 
 static void lease_tell_fronts(const struct volume *volume)
 {
-	const struct iod *iod = volume->group->iod;
-
-	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
-		if (volume->device[id] != NULL && iod->front_table[id]->follow_holder != NULL) {
-			iod->front_table[id]->follow_holder(volume->device[id]);
-		}
-	}
+	DEVICE_CALL(volume, follow_holder);
 }
 
 /* ---- V101: opens, and users without the lease ---- */
@@ -53,13 +53,7 @@ static void lease_tell_fronts(const struct volume *volume)
 /* The event loop may serve a request or a message before the report of an earlier open. */
 static void lease_collect_opens(const struct volume *volume)
 {
-	const struct iod *iod = volume->group->iod;
-
-	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
-		if (volume->device[id] != NULL && iod->front_table[id]->report_opens != NULL) {
-			iod->front_table[id]->report_opens(volume->device[id]);
-		}
-	}
+	DEVICE_CALL(volume, report_opens);
 }
 
 static void lease_on_want_sent(struct lane_call *call)
@@ -178,7 +172,10 @@ void block_lease_require(struct volume *volume, bool required)
 	bool begins = required && !volume->vio->lease.required;
 
 	volume->vio->lease.required = required;
-	if (begins && volume->block_opens > 0) {
+	if (begins && volume->is_kept && volume->lease.state == LEASE_NONE &&
+	    !LIFE_MUTANT(V236_KEEP)) {
+		volume->lease.state = LEASE_HELD;
+	} else if (begins && volume->block_opens > 0) {
 		block_lease_watched(volume);
 	}
 }
@@ -200,11 +197,13 @@ static void lease_on_answered(struct lane_call *)
 static void lease_answer(struct volume *volume, int error)
 {
 	struct block_lease *lease = &volume->lease;
+	const uint32_t bits = (block_lease_is_held(volume) ? ANSWER_GRANTED : 0) |
+			      (lease->fails_early ? ANSWER_FAILS_EARLY : 0);
 
-	lease->is_wanted = false;
+	lease->is_wanted = lease->fails_early = false;
 	lease->answer_call = (struct lane_call){ .lane = volume->vio->lane,
 						 .vio = volume->vio,
-						 .bits = block_lease_is_held(volume),
+						 .bits = bits,
 						 .result = error,
 						 .run = lease_run_answer,
 						 .done = lease_on_answered };
@@ -218,7 +217,6 @@ static void lease_reply_all(struct volume *volume);
 static void lease_decide(struct volume *volume, int error)
 {
 	struct block_lease *lease = &volume->lease;
-	const struct iod *iod = volume->group->iod;
 	bool granted = error == 0 && volume->conf->exclusive;
 
 	lease->state = granted ? LEASE_HELD : LEASE_NONE;
@@ -226,14 +224,12 @@ static void lease_decide(struct volume *volume, int error)
 	if (lease->is_wanted) {
 		lease_answer(volume, error);
 	}
-	for (enum front_id id = 0; granted && id < FRONT_COUNT; id++) {
-		if (volume->device[id] != NULL && iod->front_table[id]->leased != NULL) {
-			iod->front_table[id]->leased(volume->device[id]);
-		}
+	if (granted) {
+		DEVICE_CALL(volume, leased);
 	}
 	if (error != 0) {
 		lease_suspect(volume);
-		holder_set_found(volume, VX__USE_KIND__USE_NONE, "");
+		holder_set_found(volume, "");
 	}
 	if (granted && lease->remote_count > 0) {
 		lease_check_begin(volume);
@@ -288,14 +284,10 @@ static void lease_on_inspected(struct gather *gather)
 	}
 }
 
-/* No other node has the volume, and none gets it before this node has decided. */
-static void lease_on_granted(void *ctx)
+static void lease_inspect(struct volume *volume)
 {
-	struct volume *volume = ctx;
 	struct block_lease *lease = &volume->lease;
 
-	loop_timer_cancel(&lease->timer);
-	lease->awaits_device = false;
 	lease_collect_opens(volume);
 	if ((!lease->is_suspect && !LIFE_MUTANT(V101_KEEP)) || !volume->conf->exclusive) {
 		lease_decide(volume, 0);
@@ -306,6 +298,35 @@ static void lease_on_granted(void *ctx)
 	loop_timer_set(volume->group->iod->loop, &lease->timer, VX_CACHE_INSPECT_MS,
 		       lease_fail_requests, volume);
 	lease_cache_step(volume, FRONT_CACHE_INSPECT, &lease->check, lease_on_inspected);
+}
+
+static void lease_on_probed(struct gather *gather)
+{
+	struct volume *volume = VOLUME_OF(lease.check, gather);
+
+	volume->lease.fails_early = gather->error != 0;
+	lease_inspect(volume);
+}
+
+/*
+ * No other node has the volume, and none gets it before this node has decided.
+ *
+ * V237: a read that has met the read-only device may be that of a mount which has fallen back to
+ * read-only. Such a mount has claimed the device.
+ */
+static void lease_on_granted(void *ctx)
+{
+	struct volume *volume = ctx;
+	struct block_lease *lease = &volume->lease;
+
+	loop_timer_cancel(&lease->timer);
+	lease->awaits_device = false;
+	if (volume->vio->lease.last_early == nullptr || LIFE_MUTANT(V237_FALLBACK)) {
+		lease_inspect(volume);
+		return;
+	}
+	lease->state = LEASE_INSPECTING;
+	lease_cache_step(volume, FRONT_CACHE_CLAIM, &lease->check, lease_on_probed);
 }
 
 static void lease_ask(void *ctx);
@@ -369,28 +390,12 @@ static void lease_on_wanted(struct mail *mail)
 	}
 }
 
-/* ---- V232: opens that wait, and requests that wait for an unmount ---- */
-
-static void lease_on_inquired(struct opening *opening, int error, const char *reason)
-{
-	(void)error, (void)reason;
-	lease_tell_fronts(VOLUME_OF(lease.inquiry, opening));
-}
+/* ---- V232: opens that wait ---- */
 
 void block_lease_ask_for_open(struct volume *volume)
 {
-	struct block_lease *lease = &volume->lease;
-
-	if (!volume->group->shared || !cluster_all_hear(volume->group->iod->cluster)) {
-		return;
-	}
-	if (volume->conf->exclusive) {
+	if (cluster_all_hear(volume->group->iod->cluster) && !LIFE_MUTANT(V232_ASK)) {
 		block_lease_opened(volume);
-	} else if (holder_is_other(volume) && lease->inquiry.volume == NULL) {
-		lease->inquiry = (struct opening){ .how = "block",
-						   .lease = true,
-						   .done = lease_on_inquired };
-		volume_open(volume, &lease->inquiry);
 	}
 }
 
@@ -398,8 +403,7 @@ bool block_lease_is_asking(const struct volume *volume)
 {
 	const struct block_lease *lease = &volume->lease;
 
-	return lease->inquiry.volume != NULL || lease->want_is_sent ||
-	       (lease->state != LEASE_NONE && lease->state != LEASE_HELD);
+	return lease->want_is_sent || (lease->state != LEASE_NONE && lease->state != LEASE_HELD);
 }
 
 void block_lease_follow(struct volume *volume)
@@ -407,7 +411,7 @@ void block_lease_follow(struct volume *volume)
 	struct block_lease *lease = &volume->lease;
 	const bool is_idle = lease->state == LEASE_NONE || lease->state == LEASE_HELD;
 
-	if (lease->is_wanted && is_idle && !volume->conf->exclusive && !holder_is_ending(volume)) {
+	if (lease->is_wanted && is_idle && !volume->conf->exclusive) {
 		lease_answer(volume, volume_is_leaving(volume) ? -EIO : 0);
 	}
 	if (volume->holder.is_protected) {
@@ -440,7 +444,7 @@ static void lease_check_end(struct volume *volume, enum block_lease_state state)
 	lease->state = state;
 	lease->is_opened = lease->is_opened && state == LEASE_NONE;
 	if (state == LEASE_NONE) {
-		holder_set_found(volume, VX__USE_KIND__USE_NONE, "");
+		holder_set_found(volume, "");
 	}
 	lease_reply_all(volume);
 	if (lease->is_wanted && volume_is_leaving(volume)) {
@@ -486,7 +490,7 @@ static void lease_on_checked(struct gather *gather)
 	    opens_text_of(&volume->group->iod->opens, volume, users, sizeof(users)) > 0) {
 		if (opens_block_user(&volume->group->iod->opens, volume) != NULL) {
 			holder_set_found(
-				volume, VX__USE_KIND__USE_HELD,
+				volume,
 				opens_block_user(&volume->group->iod->opens, volume)->command);
 		}
 		lease_check_end(volume, LEASE_HELD);
@@ -505,16 +509,11 @@ static void lease_check(void *ctx)
 {
 	struct volume *volume = ctx;
 	struct block_lease *lease = &volume->lease;
-	const struct iod *iod = volume->group->iod;
 
 	lease->is_opened = false;
 	lease->admitted = atomic_load(&volume->vio->lease.admitted);
 	gather_begin(&lease->check, lease_on_checked, NULL);
-	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
-		if (volume->device[id] != NULL && iod->front_table[id]->find_user != NULL) {
-			iod->front_table[id]->find_user(volume->device[id], &lease->check);
-		}
-	}
+	DEVICE_CALL(volume, find_user, &lease->check);
 	gather_end(&lease->check, 0, NULL);
 }
 
@@ -537,7 +536,7 @@ static void look_reply(struct volume *volume, bool is_dirty)
 		return;
 	}
 	if (is_dirty) {
-		holder_set_found(volume, VX__USE_KIND__USE_HELD, "it has cached writes");
+		holder_set_found(volume, "it has cached writes");
 		lease_want(volume);
 	}
 	lease->look.is_dirty = is_dirty;
@@ -577,20 +576,12 @@ static void look_begin(struct volume *volume)
 	}
 	lease->look.is_running = true;
 	volume_busy_begin(volume);
-	if (volume->conf->exclusive) {
-		lease_cache_step(volume, FRONT_CACHE_DIRTY, &lease->look.gather, look_on_done);
-		return;
-	}
-	gather_begin(&lease->look.gather, look_on_done, NULL);
-	holder_find_mounts(volume, &lease->look.gather);
+	lease_cache_step(volume, FRONT_CACHE_DIRTY, &lease->look.gather, look_on_done);
 }
 
 /* A program that has a device node of its own writes to the cache unnoticed. */
 static bool look_is_needed(const struct volume *volume)
 {
-	if (!volume->conf->exclusive) {
-		return volume->holder.found == VX__USE_KIND__USE_HELD;
-	}
 	return volume->lease.state == LEASE_NONE && volume->exclusive.state == EXCLUSIVE_IDLE &&
 	       volume->block_opens > 0 && !volume->lease.is_suspect && !holder_is_other(volume) &&
 	       !volume->holder.is_protected && !LIFE_MUTANT(V101_DIRTY);
@@ -600,10 +591,11 @@ bool block_lease_defers(struct volume *volume, uint32_t nodeid, uint64_t serial)
 {
 	struct block_lease *lease = &volume->lease;
 	const struct remote_open remote = { nodeid, serial };
-	const bool is_held = volume->conf->exclusive && block_lease_is_held(volume);
+	const bool is_held = block_lease_is_held(volume);
 
-	if (volume_is_leaving(volume) || !(is_held || look_is_needed(volume)) ||
-	    (volume->conf->exclusive && opens_has_of(&volume->group->iod->opens, volume))) {
+	if (!volume->conf->exclusive || volume_is_leaving(volume) ||
+	    !(is_held || look_is_needed(volume)) ||
+	    opens_has_of(&volume->group->iod->opens, volume)) {
 		return false;
 	}
 	PROTO_ADD(lease->remote, lease->remote_count, remote);

@@ -56,6 +56,7 @@ struct block_lease {
 	bool want_is_sent, yield_is_sent;
 	bool is_wanted;	    /* the I/O thread waits for an answer */
 	bool awaits_device; /* V234: it is granted, but the device is still read-only */
+	bool fails_early;   /* V237: a mount may have fallen back to read-only */
 	bool is_opened;	    /* an open was reported since the last answer */
 	bool is_suspect;    /* the device was in use while another node may have had the volume */
 	struct {
@@ -70,9 +71,7 @@ struct block_lease {
 		struct gather gather;
 		bool is_running, is_outdated;
 		bool is_dirty; /* only during the replies */
-	} look;		       /* without the lease, at the cache or the mounts, before a reply */
-
-	struct opening inquiry; /* V232: asks the holder of a volume that is not exclusive */
+	} look;		       /* without the lease, at the cache, before a reply */
 };
 
 void block_lease_init(struct volume *volume);

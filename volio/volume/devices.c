@@ -97,7 +97,7 @@ void devices_update(struct volume *volume)
 		openings_end(volume, -ENODEV, "");
 		opens_drop_hold(&iod->opens, volume);
 	}
-	if (volume->holder.told != VX__USE_KIND__USE_NONE) {
+	if (volume->holder.is_told) {
 		holders_poke(iod);
 	}
 }

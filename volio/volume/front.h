@@ -35,6 +35,7 @@ enum front_cache_step {
 	 */
 	FRONT_CACHE_INSPECT,
 	FRONT_CACHE_DIRTY, /* the same, without the search for a user */
+	FRONT_CACHE_CLAIM, /* only fails if a file system or a program has claimed the device (V237) */
 	FRONT_CACHE_PURGE, /* writes the dirty pages back, and drops all pages */
 };
 

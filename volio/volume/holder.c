@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The node that has a shared volume in use alone (V230 to V232). */
+/* The node that uses an exclusive volume (V230 to V232). */
 #include "volio/volume/holder.h"
 
 #include <stdio.h>
@@ -13,85 +13,41 @@
 #define USES_PER_MESSAGE 64
 #define EPOCH_UNKNOWN UINT64_MAX
 #define FLUSH_WAIT_MS 5000
-#define NODE_LOST 0 /* in place of the holder's id, until the next view */
-
-static bool holder_is_self(const struct volume *volume)
-{
-	return cluster_is_self(volume->group->iod->cluster, volume->holder.nodeid);
-}
 
 bool holder_is_other(const struct volume *volume)
 {
-	return volume->holder.is_late ||
-	       (volume->holder.kind == VX__USE_KIND__USE_HELD && !holder_is_self(volume));
-}
-
-/* An exclusive volume has its lease for that. */
-bool holder_is_ending(const struct volume *volume)
-{
-	return volume->holder.kind == VX__USE_KIND__USE_ENDING && !holder_is_self(volume) &&
-	       !volume->conf->exclusive && !volume_is_leaving(volume) && !LIFE_MUTANT(V232_WAIT);
+	return volume->holder.nodeid != 0 &&
+	       !cluster_is_self(volume->group->iod->cluster, volume->holder.nodeid);
 }
 
 bool holder_device_is_changing(const struct volume *volume)
 {
-	const struct iod *iod = volume->group->iod;
+	const struct front_ops *front = volume->group->iod->front_table[FRONT_block];
 
-	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
-		if (volume->device[id] != NULL && iod->front_table[id]->is_changing != NULL &&
-		    iod->front_table[id]->is_changing(volume->device[id])) {
-			return true;
-		}
-	}
-	return false;
-}
-
-void holder_find_mounts(struct volume *volume, struct gather *gather)
-{
-	const struct iod *iod = volume->group->iod;
-
-	for (enum front_id id = 0; id < FRONT_COUNT; id++) {
-		if (volume->device[id] != NULL && iod->front_table[id]->find_mounts != NULL) {
-			iod->front_table[id]->find_mounts(volume->device[id], gather);
-		}
-	}
-	gather_end(gather, 0, NULL);
+	return volume->device[FRONT_block] != NULL && front->is_changing != NULL &&
+	       front->is_changing(volume->device[FRONT_block]);
 }
 
 void holder_follow(struct volume *volume)
 {
 	struct holder *holder = &volume->holder;
 
-	if ((holder->found == VX__USE_KIND__USE_NONE && !holder->has_reader) ||
-	    volume->conf->exclusive) {
-		holder->is_late = false;
-	} else if (holder_is_other(volume) && !LIFE_MUTANT(V230_LATE)) {
-		holder->is_late = true;
-	}
-	volume->vio->lease.guard = (holder_is_other(volume) ? GUARD_WRITES | GUARD_DEVICE : 0) |
-				   (holder->is_protected ? GUARD_DEVICE : 0) |
-				   (holder_is_ending(volume) ? GUARD_WAITS : 0);
+	holder->is_found &= volume->conf->exclusive;
+	volume->vio->lease.is_read_only = holder_is_other(volume) || holder->is_protected;
 	block_lease_follow(volume);
-	if (holder->confirms_to != 0) {
+	if (holder->confirms_to != 0 || (holder->is_told && !volume->conf->exclusive)) {
 		holders_poke(volume->group->iod);
 	}
 }
 
-void holder_set_found(struct volume *volume, Vx__UseKind kind, const char *who)
+void holder_set_found(struct volume *volume, const char *who)
 {
+	const bool is_found = who[0] != '\0' && volume->conf->exclusive;
+
 	snprintf(volume->holder.who, sizeof(volume->holder.who), "%s", who);
-	if (volume->holder.found != kind) {
-		volume->holder.found = kind;
-		holder_follow(volume);
+	if (volume->holder.is_found != is_found) {
+		volume->holder.is_found = is_found;
 		holders_poke(volume->group->iod);
-	}
-}
-
-void holder_set_reader(struct volume *volume, bool has_reader)
-{
-	if (volume->holder.has_reader != has_reader && !LIFE_MUTANT(V231_READER)) {
-		volume->holder.has_reader = has_reader;
-		holder_follow(volume);
 	}
 }
 
@@ -161,7 +117,7 @@ static void flushes_on_wait(struct mail *mail)
 	struct holder *holder = &volume->holder;
 
 	volume_busy_begin(volume);
-	if (volume_is_leaving(volume) || !volume->group->shared || holder->is_searching) {
+	if (volume_is_leaving(volume) || holder->is_searching) {
 		flushes_admit(volume);
 		return;
 	}
@@ -170,7 +126,11 @@ static void flushes_on_wait(struct mail *mail)
 		       volume);
 	volume_busy_begin(volume);
 	gather_begin(&holder->search, flushes_on_searched, NULL);
-	holder_find_mounts(volume, &holder->search);
+	if (volume->device[FRONT_block] != NULL) {
+		volume->group->iod->front_table[FRONT_block]->find_mounts(
+			volume->device[FRONT_block], &holder->search);
+	}
+	gather_end(&holder->search, 0, NULL);
 }
 
 void holder_init(struct volume *volume)
@@ -232,18 +192,16 @@ static void announcement_add(struct volume *volume, void *ctx)
 	const uint64_t epoch = cluster_view(cluster)->epoch;
 	uint32_t member[VX_NODES_MAX];
 	Vx__Use use = VX__USE__INIT;
+	const bool is_used = holder->is_found || holder->opener != NULL;
 
-	use.kind = holder->is_late ? VX__USE_KIND__USE_NONE : holder->found;
-	use.who = holder->who;
-	if (holder->opener != NULL) {
-		use.kind = VX__USE_KIND__USE_HELD;
-		use.who = (char *)holder->opener;
-		holder->opener = NULL;
-	}
-	if (use.kind == holder->told && (holder->told_epoch == 0 || holder->told_epoch == epoch)) {
+	use.kind = is_used ? VX__USE_KIND__USE_HELD : VX__USE_KIND__USE_NONE;
+	use.who = (char *)holder->opener ?: holder->who;
+	holder->opener = NULL;
+	if (is_used == holder->is_told &&
+	    (holder->told_epoch == 0 || holder->told_epoch == epoch)) {
 		return;
 	}
-	holder->told = use.kind;
+	holder->is_told = is_used;
 	holder->told_epoch = epoch;
 	use.serial = ++holder->serial;
 	holder->unconfirmed = cluster_members(volume->group, member);
@@ -271,8 +229,7 @@ void holders_announce(struct iod *iod)
 		    volume_is_leaving(volume) || opens_is_of_block(entry)) {
 			continue;
 		}
-		if (entry->is_hold || volume->holder.is_asked ||
-		    volume->holder.told == VX__USE_KIND__USE_HELD ||
+		if (entry->is_hold || volume->holder.is_asked || volume->holder.is_told ||
 		    clock_ms() - entry->since_ms >= HOLDER_OPEN_MS) {
 			volume->holder.opener = entry->command;
 		} else if (!iod->stopping) {
@@ -294,19 +251,6 @@ void holders_poke(struct iod *iod)
 
 /* ---- hearing ---- */
 
-static void holder_set(struct volume *volume, uint32_t nodeid, Vx__UseKind kind)
-{
-	if (volume->holder.is_late && volume->holder.kind == VX__USE_KIND__USE_HELD &&
-	    kind != VX__USE_KIND__USE_HELD) {
-		log_notice("dg=%s vol=%s stays read-only here until it is unmounted, because the "
-			   "mount has missed the writes of another node",
-			   volume->conf->group, volume->conf->name);
-	}
-	volume->holder.nodeid = kind != VX__USE_KIND__USE_NONE ? nodeid : 0;
-	volume->holder.kind = kind;
-	holder_follow(volume);
-}
-
 static void holder_hear(struct volume *volume, uint32_t from, const Vx__Use *use)
 {
 	struct holder *holder = &volume->holder;
@@ -324,8 +268,9 @@ static void holder_hear(struct volume *volume, uint32_t from, const Vx__Use *use
 		holder->confirms_serial = use->serial;
 		holders_poke(volume->group->iod);
 	}
-	if (from == holder->nodeid || holder->kind < use->kind) {
-		holder_set(volume, from, use->kind);
+	if (holder->nodeid == from || holder->nodeid == 0) {
+		holder->nodeid = use->kind == VX__USE_KIND__USE_HELD ? from : 0;
+		holder_follow(volume);
 	}
 	if (!was_other && holder_is_other(volume)) {
 		log_info("dg=%s vol=%s is read-only here while node %s uses it: %s",
@@ -352,7 +297,8 @@ void holders_hear(struct iod *iod, uint32_t from, const Vx__ClaimAnswer *answer)
 static void holder_on_loss(struct volume *volume, void *ctx)
 {
 	if (volume->holder.nodeid == *(const uint32_t *)ctx && !LIFE_MUTANT(V232_LOSS)) {
-		holder_set(volume, NODE_LOST, VX__USE_KIND__USE_ENDING);
+		volume->holder.nodeid = 0;
+		holder_follow(volume);
 	}
 }
 
@@ -365,10 +311,7 @@ static void holder_on_resume(struct volume *volume, void *)
 {
 	struct holder *holder = &volume->holder;
 
-	if (holder->kind != VX__USE_KIND__USE_NONE && holder->nodeid == NODE_LOST) {
-		holder_set(volume, 0, VX__USE_KIND__USE_NONE);
-	}
-	if (holder->told != VX__USE_KIND__USE_NONE && !LIFE_MUTANT(V230_JOIN)) {
+	if (holder->is_told && !LIFE_MUTANT(V230_JOIN)) {
 		holder->told_epoch = EPOCH_UNKNOWN;
 	}
 }

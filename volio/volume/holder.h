@@ -1,13 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * V230: the holder of a shared volume is the node that has it in use alone. Each node announces its
- * own uses, and all take the first in the agreed order. Main thread only.
- *
- *            a use begins          the mount has gone
- *     NONE ---------------> HELD ---------------------> ENDING
- *      ^                    |  ^  the file system stays   |  |
- *      |                    |  +--------------------------+  |
- *      +--- the use ends ---+--------------------------------+
+ * V230: the holder of an exclusive volume is the node that uses it. Each node announces its own
+ * uses, so that the others can make their block devices read-only. Main thread only.
  */
 #ifndef VX_VOLIO_VOLUME_HOLDER_H
 #define VX_VOLIO_VOLUME_HOLDER_H
@@ -28,19 +22,15 @@ struct iod;
 struct volume;
 
 struct holder {
-	/* as agreed */
-	uint32_t nodeid;
-	Vx__UseKind kind;
+	uint32_t nodeid; /* as agreed; 0: none */
 
 	/* this node's part */
-	Vx__UseKind found; /* by the block front end */
+	bool is_found; /* The block front end has found a user. */
 	char who[USERS_WHO_MAX];
-	const char *opener; /* of the file or the export; only while the uses are announced */
-	bool is_asked;	    /* Another node wants the volume; only while the uses are announced */
-	Vx__UseKind told;
+	const char *opener;  /* of the file or the export; only while the uses are announced */
+	bool is_asked;	     /* Another node wants the volume; only while the uses are announced */
+	bool is_told;	     /* Its last announcement was that of a use. */
 	uint64_t told_epoch; /* 0: it has never announced a use */
-	bool has_reader;     /* A file system for one host is mounted read-only. */
-	bool is_late;	     /* Its mount was there while another node held the volume. */
 	bool is_protected;   /* Its block device is read-only, or still has refused pages. */
 
 	/* V234: this node's announcement, and the flushes that wait for it */
@@ -60,17 +50,12 @@ void holder_init(struct volume *volume);
 
 /* Returns true if another node holds the volume, so that the block device is to be read-only. */
 bool holder_is_other(const struct volume *volume);
-/* Returns true while the writes wait for the end of another node's use. */
-bool holder_is_ending(const struct volume *volume);
 
 /* Returns true until the read-only flag of the block device is as it should be. */
 bool holder_device_is_changing(const struct volume *volume);
-/* Has the front ends search their mounts, as parts of gather. */
-void holder_find_mounts(struct volume *volume, struct gather *gather);
 
-/* The block front end reports its use, and the state of its device. */
-void holder_set_found(struct volume *volume, Vx__UseKind kind, const char *who);
-void holder_set_reader(struct volume *volume, bool has_reader);
+/* The block front end reports its user ("": none), and the state of its device. */
+void holder_set_found(struct volume *volume, const char *who);
 void holder_set_protected(struct volume *volume, bool is_protected);
 /* The volume's settings may have changed. */
 void holder_follow(struct volume *volume);

@@ -96,10 +96,7 @@ static bool opening_must_ask(const struct volume *volume)
 {
 	const struct iod *iod = volume->group->iod;
 
-	if (!volume->conf->exclusive) { /* V232: the holder may just have unmounted it */
-		return holder_is_other(volume) && cluster_all_hear(iod->cluster) && !LIFE_MUTANT(V232_ASK);
-	}
-	return volume->group->shared && !opens_has_of(&iod->opens, volume) && volume->lease.state != LEASE_HELD;
+	return volume->conf->exclusive && volume->group->shared && !opens_has_of(&iod->opens, volume) && volume->lease.state != LEASE_HELD;
 }
 
 static void opening_ask(struct volume *volume)
@@ -129,7 +126,7 @@ static void openings_go_on(struct volume *volume)
 		return;
 	}
 	exclusive_want(&volume->exclusive);
-	if (volume->conf->exclusive && cluster_is_provisional(volume->group->iod->cluster) && !LIFE_MUTANT(R57_OPEN)) {
+	if (cluster_is_provisional(volume->group->iod->cluster) && !LIFE_MUTANT(R57_OPEN)) {
 		return; /* R57: the unfenced node may have it open. */
 	}
 	if (volume->exclusive.state == EXCLUSIVE_WANTED && cluster_all_hear(volume->group->iod->cluster)) {
@@ -144,7 +141,7 @@ void openings_reopen(struct volume *volume)
 
 	if (volume->closed && (volume->holds & VIO_HOLD_TXN) == 0 &&
 	    !ops_busy_group(group->iod, group->dgid)) {
-		volume->closed = false;
+		volume->closed = volume->is_kept = false;
 		openings_go_on(volume);
 	}
 }
@@ -249,7 +246,7 @@ void opening_on_answer(struct iod *iod, uint32_t from, const Vx__ClaimAnswer *an
 	if (volume == NULL || !cluster_is_self(iod->cluster, answer->nodeid)) {
 		return;
 	}
-	snprintf(reason, sizeof(reason), "one node at a time may have it open: node %s: %.400s",
-		 cluster_name(iod->cluster, from), answer->taken);
+	snprintf(reason, sizeof(reason), "one node at a time may have it open: node %s: %.300s; " OPENING_SHARE_ADVICE,
+		 cluster_name(iod->cluster, from), answer->taken, volume->conf->group, volume->conf->name);
 	opening_take(volume, exclusive_answer(&volume->exclusive, answer->serial, taken), reason);
 }

@@ -12,7 +12,8 @@
 
 #include "vxha.pb-c.h"
 
-/* How the reason of a refusal ends if the other node is only asking, too. */
+#define OPENING_SHARE_ADVICE "if its programs are made for shared disks, run vxvol -g %s set exclusive=off %s"
+/* The reason of a refusal has this if the other node is only asking, too. */
 #define OPENING_UNDER_WAY "is being opened"
 
 struct iod;

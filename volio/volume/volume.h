@@ -165,6 +165,7 @@ struct volume {
 	enum fencing_state fencing;
 	bool owns_window; /* V206: its I/O goes on, and its window is that of a resync or verification of this node */
 	bool closed;	  /* a transaction makes it exclusive: opens wait until that is over (V46) */
+	bool is_kept;	  /* ... and this node is its only user (V236) */
 	enum removal_state removal;
 	bool is_saved;	  /* volume_save() has run since the volume was suspended (T28) */
 	struct bad_blocks bad_blocks;

@@ -13,7 +13,7 @@
  *
  * Only what came after VX_PROTOCOL_MIN has a row. docs/upgrading.md lists the same features.
  */
-#define FEATURES(X)
+#define FEATURES(X) X(SOLE_USER, 29, NULL)
 
 enum feature {
 	FEATURE_NONE, /* Every protocol has it. */

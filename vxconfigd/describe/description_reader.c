@@ -122,7 +122,15 @@ static int reader_end_record(struct description_reader *reader)
 	const char *missing = NULL;
 
 	if (item != NULL && item->record->kind_case == VX__RECORD__KIND_VOL) {
+		Vx__Vol *vol = item->record->vol;
+
 		item->has_minor = reader_was_given(reader, "minor");
+		/* V235: a printed description has a guid, and says exclusive=off also if nobody has
+		 * chosen that. */
+		if (reader_was_given(reader, "exclusive") && !reader_was_given(reader, "guid") &&
+		    !reader_was_given(reader, "declared_shared")) {
+			vol->declared_shared = !vol->exclusive;
+		}
 	}
 	if (item == NULL || item->record->kind_case != VX__RECORD__KIND_SD) {
 		return 0;

@@ -34,6 +34,10 @@ struct group_pending {
 	 * the group's (revision.h). */
 	Vx__Config *after;
 	bool suspended;	   /* volumes of it were suspended in vxiod */
+	/* V236: the volumes that become exclusive while this node uses them, and the refusal if another node does too */
+	uint64_t *kept_rid;
+	size_t kept_count;
+	char *kept_refusal;
 };
 
 struct plan;

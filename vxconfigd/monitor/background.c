@@ -10,6 +10,7 @@
 #include "vxconfigd/monitor/copies_keep.h"
 #include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/monitor/relayouts.h"
+#include "vxconfigd/monitor/undeclared.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/request/request_queue.h"
@@ -63,6 +64,7 @@ static const struct background_change changes[] = {
 	{ INTERNAL_FINISH, PACE_SCAN, snapshot_is_unfinished, NULL },
 	{ INTERNAL_RELAYOUT, PACE_TICK, relayouts_are_due, relayouts_request },
 	{ INTERNAL_MAPS, PACE_SCAN, logs_lack_maps, NULL },
+	{ INTERNAL_MAKE_EXCLUSIVE, PACE_TICK, undeclared_are_due, undeclared_examine },
 };
 
 static void background_run(struct configd *configd, unsigned int paces);

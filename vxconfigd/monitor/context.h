@@ -34,6 +34,10 @@ struct monitor_context {
 
 	struct background_chain chain; /* background.c */
 
+	/* undeclared.c */
+	bool is_examining;
+	struct loop_timer examination_timer;
+
 	/* outage.c */
 	uint64_t outage_next_ms; /* the nodes are not asked for their disks before then (V55) */
 	uint64_t outage_told_ms; /* when the outage was logged last */

@@ -90,6 +90,7 @@ struct txn_event {
 	bool format, write, dry_run; /* BEGIN */
 	bool complete;		     /* RESOLVE: the pending transaction is part of the base */
 	bool lost;		     /* RESOLVE: a member of the old view is not in the new one */
+	bool is_user;		     /* VOTE_MSG: the node uses a volume that is to become exclusive (V236) */
 	bool disks_answer;	     /* TIMEOUT: no disk of the group is silent (D57) */
 };
 
@@ -146,6 +147,7 @@ struct txn {
 	struct txn_ref master_ref;
 	bool format, write, dry_run;
 	uint32_t answered; /* VOTING, QUIESCING: who said yes */
+	uint32_t users;	   /* VOTING: the same for is_user */
 	bool decided;	   /* the majority write is done */
 	bool stuck;	   /* only a new view can resolve it: who waits for its end need not */
 	bool is_slow;	   /* FORMATTING: it has got more time, because the disks answer (T6) */

@@ -127,7 +127,7 @@ void txn_master_on_begin(struct txn *txn, const struct txn_event *event, struct 
 	txn->write = event->write;
 	txn->dry_run = event->dry_run;
 	txn->quiesce = event->quiesce;
-	txn->answered = 0;
+	txn->answered = txn->users = 0;
 	txn->fail_error = 0;
 	txn_master_move(txn, TXN_VOTING, fx);
 	txn_fx(fx, TXN_FX_SEND_PROPOSE, &txn->master_ref);
@@ -176,6 +176,11 @@ void txn_master_on_answer(struct txn *txn, const struct txn_event *event, uint32
 	}
 	if (event->error != 0 && !MUTANT(T2_NO)) {
 		txn_give_up(txn, event->error, event->from, event->reason, fx);
+		return;
+	}
+	txn->users |= event->is_user ? bit : 0;
+	if (event->is_user && txn->users != bit && !LIFE_MUTANT(V236_TWO)) {
+		txn_give_up(txn, -VX_E_OPEN, event->from, event->reason, fx);
 		return;
 	}
 	txn->answered |= bit;

@@ -16,6 +16,7 @@
 #include "vxconfigd/plan/plan_guard.h"
 #include "vxconfigd/plan/plan_handover.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
+#include "vxconfigd/plan/volume/plan_volume.h"
 #include "vxconfigd/request/context.h"
 #include "vxconfigd/request/request_queue.h"
 
@@ -151,6 +152,12 @@ static int relayout(struct work *work, struct plan **out_plan)
 static int convert_logs(struct work *work, struct plan **out_plan)
 {
 	return plan_maps_convert(work->config, &work->env, out_plan);
+}
+
+static int end_examination(struct work *work, struct plan **out_plan)
+{
+	return plan_end_examination(work->config, &work->env, work->operand[0],
+				    work->verb == INTERNAL_MAKE_EXCLUSIVE, out_plan);
 }
 
 static int hand_over(struct work *work, struct plan **out_plan)

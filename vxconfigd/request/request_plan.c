@@ -12,6 +12,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/api/author.h"
 #include "vxconfigd/api/messages.h"
+#include "vxconfigd/group/record_search.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/plan/plan_harm.h"
 #include "vxconfigd/request/context.h"
@@ -370,6 +371,19 @@ static bool request_disk_is_taken(const struct request *req)
 
 static void request_on_scanned(void *ctx);
 
+static void request_on_searched(void *ctx, int error, const struct disk_content *found)
+{
+	const struct request_scan *scan = ctx;
+	struct plan_content *content = &scan->req->content[scan->req->content_count - 1];
+
+	content->error = error;
+	if (error == 0) {
+		snprintf(content->words, sizeof(content->words), "%s", found->words);
+		snprintf(content->identity, sizeof(content->identity), "%s %s", found->type, found->uuid);
+	}
+	request_on_scanned(ctx);
+}
+
 /* V251: a plan that lacks the content of a target is made again after the search for it. */
 static void request_plan_end(struct request_scan *scan, int rc)
 {
@@ -378,7 +392,8 @@ static void request_plan_end(struct request_scan *scan, int rc)
 
 	if (rid != 0) {
 		request_unplan(req);
-		request_search(req, rid, request_on_scanned, scan);
+		PROTO_ADD(req->content, req->content_count, (struct plan_content){ .rid = rid });
+		record_search(req->group, rid, request_on_searched, scan);
 		return;
 	}
 	free(req->content);

@@ -119,11 +119,6 @@ int request_propose_fits(struct request *req);
 /* Plans a request of vxconfigd itself at once, with the results of request_plan(). */
 int request_plan_internal(struct request *req);
 
-/* ---- request_search.c: V251 ---- */
-
-/* Adds the content of that volume or plex of the group to req->content, and then calls done from the loop or at once. */
-void request_search(struct request *req, uint64_t rid, void (*done)(void *ctx), void *ctx);
-
 /* ---- request_dry.c: --dry-run ---- */
 
 /* Adds to the answer what the change, that every node agreed to, would have done. */

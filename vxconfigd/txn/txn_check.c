@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
+#include "vxconfigd/api/feature.h"
 #include "vxconfigd/metadata/volume/detach_policy.h"
 #include "vxconfigd/disk/disk_coverage.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -267,8 +268,8 @@ static void txn_check_lost(struct txn_check *check, const struct group *group)
 
 /* ---- open volumes ---- */
 
-/* Is the volume harmed (V250), stopped, renamed (V88) or exclusive once the transaction is in force? */
-static bool txn_check_is_cut(const struct group *group, const Vx__Vol *before)
+/* Is the volume harmed (V250), stopped or renamed (V88) once the transaction is in force? */
+static bool txn_check_is_lost(const struct group *group, const Vx__Vol *before)
 {
 	const Vx__Vol *after;
 
@@ -282,8 +283,41 @@ static bool txn_check_is_cut(const struct group *group, const Vx__Vol *before)
 	if (volume_harm(before, after) != HARM_NONE) {
 		return volume_harm(before, after) != HARM_CUT || !LIFE_MUTANT(V250_USER);
 	}
-	return after->kstate < before->kstate || (after->exclusive && !before->exclusive) ||
-	       strcmp(after->name, before->name) != 0;
+	return after->kstate < before->kstate || strcmp(after->name, before->name) != 0;
+}
+
+/* The same, or does it become exclusive? */
+static bool txn_check_is_cut(const struct group *group, const Vx__Vol *before)
+{
+	return txn_check_is_lost(group, before) ||
+	       (before != NULL && !before->exclusive && config_vol_rid(group->pending.after, before->rid)->exclusive);
+}
+
+/* V236: returns true if this node may keep that use of a volume, provided that no other node has one. */
+static bool txn_check_keeps(struct group *group, const Vx__OpenBy *open, const char *pid)
+{
+	struct group_pending *pending = &group->pending;
+	const Vx__Vol *vol = group->config != NULL ? config_vol(group->config, open->volume) : NULL;
+	char refusal[VX_REASON_MAX];
+
+	if (vol == NULL || txn_check_is_lost(group, vol) || strcmp(open->how, "overdue") == 0 ||
+	    !protocol_has(group->configd->cluster.view->protocol, FEATURE_SOLE_USER)) {
+		return false;
+	}
+	if (pending->kept_count == 0) {
+		snprintf(refusal, sizeof(refusal),
+			 "volume %s is open: %s%s; another node uses it too, or another volume of this command: name one volume at a "
+			 "time, and end its use on all nodes but one",
+			 open->volume, open->command, pid);
+		pending->kept_refusal = proto_string(refusal);
+	}
+	for (size_t i = 0; i < pending->kept_count; i++) {
+		if (pending->kept_rid[i] == vol->rid) {
+			return true;
+		}
+	}
+	PROTO_ADD(pending->kept_rid, pending->kept_count, vol->rid);
+	return true;
 }
 
 /* Would who has it open lose what he uses? */
@@ -325,9 +359,9 @@ static void txn_check_on_opens(void *ctx, int error, const char *reason, const V
 	     i++) {
 		const Vx__OpenBy *open = answer->iod_report->open[i];
 
+		snprintf(pid, sizeof(pid), " (pid %u)", open->pid);
 		if (strcmp(open->group, group->name) == 0 && (open->write || !check->writers) &&
-		    txn_check_is_in_use(group, open)) {
-			snprintf(pid, sizeof(pid), " (pid %u)", open->pid);
+		    txn_check_is_in_use(group, open) && !txn_check_keeps(group, open, open->pid != 0 ? pid : "")) {
 			txn_check_no(check, -VX_E_OPEN, "volume %s is open%s: %s%s; end that use first", open->volume,
 				     check->writers ? " for writing" : "", open->command,
 				     open->pid != 0 ? pid : "");

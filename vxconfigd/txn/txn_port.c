@@ -41,7 +41,8 @@ static void txn_answer(struct group *group, enum txn_event_type type, const stru
 					 .from = configd->cluster.self,
 					 .ref = *ref,
 					 .error = error,
-					 .reason = reason };
+					 .reason = reason,
+					 .is_user = type == TXN_EV_VOTE_MSG && msg->vote->is_user };
 
 	if (cview_is_master(&configd->cluster) && group->dgid[0] != '\0') {
 		txn_run(group, &event);
@@ -86,13 +87,14 @@ void txn_cast_vote(struct group *group, const struct txn_ref *ref, int error, co
 	vote.attempt = ref->attempt;
 	vote.yes = error == 0;
 	vote.error = error;
-	vote.reason = (char *)(uintptr_t)reason;
+	vote.is_user = error == 0 && group->pending.kept_count > 0;
+	vote.reason = vote.is_user ? group->pending.kept_refusal : (char *)(uintptr_t)reason;
 	msg.body_case = VX__CFG_MSG__BODY_VOTE;
 	msg.vote = &vote;
 	if (error != 0) {
 		log_notice("dg=%s votes no: %s: %s", group->name, vx_strerror(error), reason);
 	}
-	txn_answer(group, TXN_EV_VOTE_MSG, ref, error, reason, &msg);
+	txn_answer(group, TXN_EV_VOTE_MSG, ref, error, vote.reason, &msg);
 }
 
 void txn_cast_propose(struct group *group)
@@ -154,10 +156,10 @@ static void txn_on_propose(struct configd *configd, uint32_t from, const Vx__Pro
 
 static void txn_on_ref(struct configd *configd, uint32_t from, enum txn_event_type type,
 		       const ProtobufCBinaryData *txid, uint32_t attempt, int error, uint32_t node,
-		       const char *reason)
+		       const char *reason, bool is_user)
 {
 	struct txn_event event = {
-		.type = type, .from = from, .error = error, .node = node, .reason = reason
+		.type = type, .from = from, .error = error, .node = node, .reason = reason, .is_user = is_user
 	};
 	struct group *group = txid->len == ID_BYTES ? txn_group_of(configd, txid) : NULL;
 
@@ -190,7 +192,7 @@ void txn_run_message(struct configd *configd, uint32_t from, const Vx__CfgMsg *m
 		int error = vote->yes ? 0 : vote->error < 0 ? vote->error : -VX_E_REFUSED;
 
 		txn_on_ref(configd, from, TXN_EV_VOTE_MSG, &vote->txid, vote->attempt, error, from,
-			   vote->reason);
+			   vote->reason, vote->is_user);
 		return;
 	}
 	for (size_t i = 0; i < VX_COUNT_OF(table); i++) {
@@ -198,7 +200,7 @@ void txn_run_message(struct configd *configd, uint32_t from, const Vx__CfgMsg *m
 			const Vx__TxnRef *ref = msg->quiesce; /* the same place for all of them */
 
 			txn_on_ref(configd, from, table[i].type, &ref->txid, ref->attempt,
-				   ref->error, ref->nodeid, ref->reason);
+				   ref->error, ref->nodeid, ref->reason, false);
 		}
 	}
 }

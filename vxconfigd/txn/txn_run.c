@@ -85,6 +85,8 @@ static void txn_suspend(struct group *group, const struct txn_ref *ref)
 	} else if (group->pending.propose->kind == VX__TXN_KIND__TXN_DEPORT && !LIFE_MUTANT(T28_DRAIN)) {
 		quiesce_needs_for_deport(&suspend);
 	}
+	suspend.kept_rid = group->pending.kept_rid;
+	suspend.n_kept_rid = group->pending.kept_count;
 	suspend.timeout_ms = VX_SUSPEND_MS;
 	msg.body_case = VX__IPC__BODY_IOD_SUSPEND;
 	msg.iod_suspend = &suspend;
@@ -98,6 +100,8 @@ static void txn_pending_end(struct group *group)
 
 	group_resume_pending(group);
 	proto_free(pending->propose);
+	free(pending->kept_rid);
+	free(pending->kept_refusal);
 	revision_free(pending->after, group->config);
 	*pending = (struct group_pending){ 0 };
 	group->configd->ops->disks_released(group->configd);

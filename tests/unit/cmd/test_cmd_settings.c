@@ -17,7 +17,7 @@ static const char state[] =
 	" snapshot_of snapshot_time_s origin_since snapshot_since restored sector_bytes maps"
 	" grain_len generation unwritten_from blank blank_from common_len zeroed verified scrub"
 	" reclaims link store linked is_instant log_identity apart shrinks relayout blank_since"
-	" written_in verify_options host_wait new_space ";
+	" written_in verify_options host_wait new_space is_examined ";
 
 static struct sample *s;
 
@@ -72,7 +72,7 @@ static void set_all(const char *name, const char *preferred)
 	proto_string_set(&vol->prefer_plex, preferred);
 	vol->read_policy = VX__READ_POLICY__READ_PREFER;
 	vol->mode = 0640;
-	vol->exclusive = vol->block = vol->checksums = true;
+	vol->exclusive = vol->declared_shared = vol->block = vol->checksums = true;
 	vol->allsites = vol->siteconsistent = true;
 }
 

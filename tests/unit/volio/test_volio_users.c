@@ -11,20 +11,39 @@
 #include "tests/unit/lib/suite.h"
 #include "volio/os/users.h"
 
-START_TEST(a_mount_has_a_name)
+START_TEST(a_device_without_users_has_no_name)
 {
-	struct user user[3] = { { .device = makedev(7, 99999) } };
-	struct stat status;
+	struct user user[2] = { { .device = makedev(7, 99999) }, { .device = makedev(7, 99998) } };
 
-	ck_assert_int_eq(stat("/proc/self/mountinfo", &status), 0);
-	user[1].device = status.st_dev;
-	user[2].device = makedev(7, 99998);
-	strcpy(user[2].who, "of the look before");
-	users_find(user, 3);
+	strcpy(user[1].who, "of the look before");
+	user[1].pid = getppid();
+	users_find(user, 2, USERS_OPENS, nullptr);
 	ck_assert_str_eq(user[0].who, "");
-	ck_assert_msg(strncmp(user[1].who, "mounted at /", 12) == 0, "%s", user[1].who);
+	ck_assert_str_eq(user[1].who, "");
 	ck_assert_int_eq(user[1].pid, 0);
-	ck_assert_str_eq(user[2].who, "");
+}
+END_TEST
+
+START_TEST(the_first_row_of_a_device_or_file_names_its_user)
+{
+	struct user_row row[] = {
+		{ .user = { makedev(7, 99997), USERS_OWN_MOUNTS, 0, "mounted at /a" }, .point = "/a", .file = "/dev/vx/rdsk/g/v" },
+		{ .user = { makedev(7, 99999), USERS_MOUNTS, 0, "mounted at /b" }, .point = "/b" },
+		{ .user = { makedev(7, 99999), USERS_OPENS, 7, "dd" } },
+		{ .user = { makedev(7, 99998), USERS_OPENS, 8, "fio" } },
+	};
+	struct users users = { row, 4, USERS_OPENS };
+	struct user mounted = { .device = makedev(7, 99999) }, opened = { .device = makedev(7, 99998) };
+
+	users_look_up(&users, USERS_OPENS, nullptr, &mounted);
+	ck_assert_str_eq(mounted.who, "mounted at /b");
+	users_look_up(&users, USERS_MOUNTS, nullptr, &opened);
+	ck_assert_str_eq(opened.who, "");
+	users_look_up(&users, USERS_MOUNTS, "/dev/vx/rdsk/g/v", &opened);
+	ck_assert_str_eq(opened.who, "mounted at /a");
+	users_look_up(&users, USERS_OPENS, nullptr, &opened);
+	ck_assert_str_eq(opened.who, "fio");
+	ck_assert_int_eq(opened.pid, 8);
 }
 END_TEST
 

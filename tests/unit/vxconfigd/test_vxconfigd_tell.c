@@ -28,7 +28,7 @@ START_TEST(each_command_in_words)
 	} table[] = {
 		{ "vxassist -g data make v1 1m",
 		  "add     v  v1 usetype=fsgen len=2048 state=ACTIVE kstate=ENABLED "
-		  "read_policy=SELECT minor=6000\n"
+		  "read_policy=SELECT minor=6000 exclusive=on\n"
 		  "add     pl v1-01 volume=v1 state=ACTIVE kstate=ENABLED layout=CONCAT columns=1 "
 		  "len=2048\n"
 		  "add     sd d1-01 plex=v1-01 disk=d1 len=2048\n" },

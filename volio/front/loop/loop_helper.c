@@ -147,6 +147,8 @@ static int loop_helper_serve(struct loop_message *message)
 		return loopdev_probe_claim(&message->loop, message->reason);
 	case LOOP_CACHE_INSPECT:
 		return block_cache_inspect(message->loop.path);
+	case LOOP_CACHE_CLAIM:
+		return block_cache_probe_claim(message->loop.path);
 	case LOOP_CACHE_PURGE:
 		return block_cache_purge(message->loop.path);
 	case LOOP_PROTECT:

@@ -15,7 +15,7 @@
 #include "volio/front/loop/loopdev.h"
 
 enum loop_verb { LOOP_ATTACH, LOOP_DETACH, LOOP_RESIZE, LOOP_PROBE_CLAIM, LOOP_CACHE_INSPECT, LOOP_CACHE_PURGE,
-		 LOOP_RESUME_DISCARDS, LOOP_PROTECT, LOOP_UNPROTECT, LOOP_AWAIT_UNMOUNT };
+		 LOOP_RESUME_DISCARDS, LOOP_PROTECT, LOOP_UNPROTECT, LOOP_AWAIT_UNMOUNT, LOOP_CACHE_CLAIM };
 
 /* Blocks, for a worker. As the function of loopdev.h; out_reason (VX_REASON_MAX) is set with every
  * error. */

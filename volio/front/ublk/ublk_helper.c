@@ -98,7 +98,7 @@ static bool helper_finds_user(int disk)
 		return true;
 	}
 	user.device = status.st_rdev;
-	users_find(&user, 1);
+	users_find(&user, 1, USERS_OPENS, nullptr);
 	return user.who[0] != '\0';
 }
 

@@ -216,6 +216,11 @@ static int target_run(const struct target *target, const struct wishes *wishes, 
 	words_add(&words, "tag=" VOLUME_TAG_RESTORING "=%" PRId64,
 		  fact_number(target->backup, "number"));
 	(void)words_add_settings(&words, target->volume, SETTING_MAKE);
+	if (fact_flag(target->volume, "exclusive") ||
+	    fact_flag(target->volume, "declared_shared")) { /* V235 */
+		words_add(&words, "exclusive=%s",
+			  fact_flag(target->volume, "exclusive") ? "on" : "off");
+	}
 	words_add_wishes(&words, target->volume, wishes);
 	words.is_quiet = is_quiet;
 

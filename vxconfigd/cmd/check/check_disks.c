@@ -161,6 +161,31 @@ static void check_logs(struct check *check)
 	}
 }
 
+/* V238 */
+static void check_sharing(struct check *check)
+{
+	FACT_FOR_EACH (group, check->storage, "groups") {
+		const char *name = fact_text(group, "name");
+		struct check_names names = { 0 };
+
+		FACT_FOR_EACH (volume, check->storage, "volumes") {
+			if (fact_flag(volume, "undeclared") && fact_is(volume, "group", name)) {
+				check_names_add(&names, fact_text(volume, "name"));
+			}
+		}
+		if (names.count > 0) {
+			check_add(check, CHECK_WARNING, "volumes.sharing",
+				  "All nodes can write these volumes of disk group %s at once, but "
+				  "they were never declared shared: %s.",
+				  name, names.text);
+			check_remedy(check,
+				     "Run vxvol -g %s set exclusive=on VOLUME, or exclusive=off if "
+				     "its programs are made for shared disks.",
+				     name);
+		}
+	}
+}
+
 void check_disks(struct check *check)
 {
 	check_patterns(check);
@@ -172,6 +197,7 @@ void check_disks(struct check *check)
 		return;
 	}
 	check_groups(check);
+	check_sharing(check);
 	check_reach(check);
 	check_multipath(check);
 	check_failover(check);

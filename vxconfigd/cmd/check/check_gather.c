@@ -34,6 +34,7 @@
 #include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/disk/print_path.h"
 #include "vxconfigd/cmd/print/print_links.h"
+#include "vxconfigd/metadata/volume/sharing.h"
 #include "vxconfigd/metadata/volume/unlogged.h"
 
 #define COMPARE_BYTES 65536
@@ -367,6 +368,8 @@ static void add_volumes(const Vx__Reply *reply, struct json_object *facts)
 			fact_set_text(item, "group", "%s", config->dg->name);
 			fact_set_text(item, "name", "%s", vol->name);
 			fact_set_flag(item, "exclusive", vol->exclusive);
+			fact_set_flag(item, "undeclared",
+				      config->dg->shared && sharing_is_undeclared(vol));
 			if (volume_lacks_log(config, vol, cost)) {
 				struct json_object *volume = fact_add_item(facts, "unlogged");
 

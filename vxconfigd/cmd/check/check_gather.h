@@ -13,12 +13,10 @@
  *	vxclustd	also state, reason, detail, protocol, members[name, protocol_max]
  *	vxiod		also block_driver, block_driver_reason, io_backend, io_uring_error
  *	storage		groups[name, id, shared, disabled], nodes[], silent_nodes[],
- *			volumes[group, name, exclusive], labels[name, id, shared] of the groups
- *			that are not imported here,
- *			disks[name, group, missing_on[], multipath, paths, paths_up, failover_s]
- *	corosync, pacemaker, management, sbd
- *			the output of `vxclustadm settings`
- *	coverage	the output of `vxclustadm coverage`
+ *			volumes[group, name, exclusive, undeclared], labels[name, id, shared] of the
+ * groups that are not imported here, disks[name, group, missing_on[], multipath, paths, paths_up,
+ * failover_s] corosync, pacemaker, management, sbd the output of `vxclustadm settings` coverage
+ *	the output of `vxclustadm coverage`
  */
 #ifndef VX_CMD_CHECK_GATHER_H
 #define VX_CMD_CHECK_GATHER_H

@@ -212,9 +212,7 @@ static void check_vxvol(struct check *check, const struct json_object *resource)
 		check_add(check, CHECK_ERROR, "resources.parameters",
 			  "Volume %s/%s is not exclusive, so %s refuses to start.", group, name,
 			  fact_text(resource, "id"));
-		check_remedy(check,
-			     "Run vxvol -g %s set exclusive=on %s while the volume is closed.",
-			     group, name);
+		check_remedy(check, "Run vxvol -g %s set exclusive=on %s.", group, name);
 	}
 }
 

@@ -155,6 +155,7 @@ void json_group(struct json_object *object, const Vx__GroupInfo *group)
 	json_add_text(object, "detach_policy",
 		      config->dg->detach_policy == VX__DETACH_POLICY__DETACH_LOCAL ? "local"
 										   : "global");
+	json_add_text(object, "new_volumes", config->dg->shares_new_volumes ? "shared" : "exclusive");
 	if (config->dg->fss || config->dg->ioship) {
 		json_add_bool(object, "fss", config->dg->fss);
 		json_add_bool(object, "ioship", config->dg->ioship);

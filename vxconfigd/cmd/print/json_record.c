@@ -60,6 +60,7 @@ static void json_record_vol(struct json_object *object, const Vx__Config *config
 		json_add_number(object, "map_region_length", vol->grain_len);
 	}
 	json_add_bool(object, "exclusive", vol->exclusive);
+	json_add_bool(object, "declared_shared", vol->declared_shared);
 	json_add_bool(object, "fastresync", print_record_keeps(vol));
 	json_add_bool(object, "block", vol->block);
 	json_add_number(object, "sector_bytes", vol->sector_bytes);

@@ -158,6 +158,9 @@ void print_group_detail(const Vx__GroupInfo *group, FILE *out)
 	if (dg->fss) {
 		fprintf(out, "storage-sharing: on\n");
 	}
+	if (dg->shares_new_volumes) {
+		fprintf(out, "newvolumes: shared\n");
+	}
 	if (dg->ioship) {
 		fprintf(out, "ioship:    on\n");
 	}

@@ -150,9 +150,9 @@ static void print_long_vol(const struct listing *list, const Vx__Vol *vol, FILE 
 	print_long_plexes(list, vol, out);
 	fprintf(out, "policies: read=%s%s%s\n", print_long_read_policy(vol->read_policy),
 		vol->prefer_plex[0] != '\0' ? " preferred=" : "", vol->prefer_plex);
-	fprintf(out, "flags:    exclusive=%s fastresync=%s block=%s\n",
+	fprintf(out, "flags:    exclusive=%s fastresync=%s block=%s%s\n",
 		vol->exclusive ? "on" : "off", print_record_keeps(vol) ? "on" : "off",
-		vol->block ? "on" : "off");
+		vol->block ? "on" : "off", vol->declared_shared ? " declared_shared=on" : "");
 	if (vol->allsites) {
 		fprintf(out, "sites:    allsites=on siteconsistent=%s\n", vol->siteconsistent ? "on" : "off");
 	}

@@ -130,7 +130,7 @@ void judge_cluster(struct judge *judge)
 		problem(judge, CRITICAL, "cluster.quorum", NULL, "%s",
 			fact_flag(cluster, "votes_only")
 				? "This node only votes, and has no quorum."
-				: "The cluster has no quorum, so I/O to shared volumes waits.");
+				: "The cluster has no quorum, so I/O in shared groups waits.");
 		remedy(judge, REGAIN_QUORUM);
 	} else if (!fact_is(cluster, "state", "member")) {
 		problem(judge, WARNING, "cluster.changing", NULL, "This node is %s%s%s.",

@@ -34,7 +34,7 @@ static const struct {
 		       " min_columns=2 max_columns=8\n"
 		       " stripe_stwid=128\n"
 		       " usetype=fsgen init=default\n"
-		       " user=root group=root mode=0600 exclusive=off block=off\n"
+		       " user=root group=root mode=0600 exclusive=on block=off\n"
 		       " alloc=\n"
 		       " mirror=disk\n" },
 	{ "layout", "layout=WORD[,WORD...]:\n"

@@ -105,24 +105,6 @@ static int volume_resize(const struct resize *resize, bool dry_run, Vx__Reply **
 	return exit_code;
 }
 
-static int volume_set_exclusive(const struct resize *resize, char *value)
-{
-	Vx__Request request = request_for(resize, VERB_vxvol_set);
-	Vx__Attr exclusive = VX__ATTR__INIT, *attr[] = { &exclusive };
-	Vx__Reply *reply = NULL;
-
-	exclusive.key = "exclusive";
-	exclusive.value = value;
-	request.attr = attr;
-	request.n_attr = 1;
-	request.txid = TXID_NEW();
-
-	const int exit_code = client_call(&resize->io->client, &request, true, &reply);
-
-	proto_free(reply);
-	return exit_code;
-}
-
 /* ---- checks ---- */
 
 static int volume_find(struct resize *resize, const Vx__Reply *info)
@@ -499,26 +481,6 @@ static int steps_run(const struct resize *resize, const Vx__Reply *plan)
 	return exit_code ?: file_system_step(resize);
 }
 
-/* Only a mount makes a holder (V230), so other nodes could mount what resize2fs is changing. */
-static int steps_run_alone(const struct resize *resize, const Vx__Reply *plan)
-{
-	if (!has_file_system(resize) || is_mounted(resize) || resize->vol->exclusive ||
-	    !resize->config->dg->shared || command_has(resize->command, "dry-run")) {
-		return steps_run(resize, plan);
-	}
-
-	int exit_code = volume_set_exclusive(resize, "on");
-
-	if (exit_code != 0) {
-		return exit_code;
-	}
-	exit_code = steps_run(resize, plan);
-
-	const int last = volume_set_exclusive(resize, "off");
-
-	return exit_code ?: last;
-}
-
 static void result_print(const struct resize *resize)
 {
 	bool dry_run = command_has(resize->command, "dry-run");
@@ -568,7 +530,7 @@ static int resize_volume(struct resize *resize)
 	if (exit_code == 0 && is_shrink(resize)) {
 		exit_code = volume_resize(resize, true, &plan);
 	}
-	exit_code = exit_code ?: steps_run_alone(resize, plan);
+	exit_code = exit_code ?: steps_run(resize, plan);
 	if (exit_code == 0) {
 		result_print(resize);
 	}

@@ -14,6 +14,7 @@
 #include "vxconfigd/metadata/snapshot/since.h"
 #include "vxconfigd/metadata/group/separation.h"
 #include "vxconfigd/metadata/volume/new_space.h"
+#include "vxconfigd/metadata/volume/sharing.h"
 
 #define MINOR_STEP 1000
 
@@ -101,6 +102,7 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 		clone_guid(config->vol[i], identity->random, i);
 		separation_forget(config->vol[i]);
 		new_space_end(config->vol[i]);
+		sharing_begin(dg, config->vol[i]);
 		proto_free(config->vol[i]->log_identity);
 		config->vol[i]->log_identity = NULL;
 	}

@@ -14,7 +14,8 @@ const struct volume_setting volume_settings[] = {
 	{ "user", KEPT | SETTING_SNAPSHOT | SETTING_MAKE },
 	{ "group", KEPT | SETTING_SNAPSHOT | SETTING_MAKE },
 	{ "mode", KEPT | SETTING_SNAPSHOT | SETTING_MAKE },
-	{ "exclusive", KEPT | SETTING_SNAPSHOT | SETTING_MAKE },
+	{ "exclusive", KEPT | SETTING_SNAPSHOT },
+	{ "declared_shared", KEPT | SETTING_SNAPSHOT },
 	{ "block", KEPT | SETTING_SNAPSHOT | SETTING_MAKE },
 	/* These belong to whichever volume has the mirrors. */
 	{ "mirror_across", KEPT | SETTING_SUBVOLUME },

@@ -207,8 +207,6 @@ static int layout_texts(struct plan_work *work, struct layout *layout)
 	layout->init = (enum layout_init)work->attrs.init.number;
 	layout->usetype = usetype != NULL ? usetype : "fsgen";
 	layout->comment = work->attrs.comment.text ?: "";
-	layout->exclusive = work->attrs.exclusive.number != 0;
-	layout->block = work->attrs.block.number != 0;
 	return 0;
 }
 

@@ -33,8 +33,6 @@ struct layout {
 	bool names_nolog; /* ... or the word nolog */
 	enum layout_init init;
 	const char *usetype, *comment;
-	protobuf_c_boolean exclusive; /* V46 */
-	protobuf_c_boolean block; /* V47 */
 	uint64_t vol_rid; /* plexes for this volume, which has some; 0: for a new one */
 	uint64_t replaced_rid; /* the plex of that volume which the new one replaces; 0: none */
 	const char *across; /* of a new volume: the tag whose values its mirrors do not share (V80); "": none; NULL: not given */

@@ -51,6 +51,7 @@ static void group_fill(struct plan_work *work, const char *name, unsigned int mi
 	dg->minor_base = minor_base;
 	dg->version = VX_DG_VERSION_MAX;
 	dg->marks_detaches = true;
+	dg->shares_new_volumes = work->attrs.newvolumes.number != 0;
 }
 
 static int group_check_fixed(struct plan_work *work, const char *name)
@@ -207,6 +208,7 @@ int plan_group_set(struct plan_work *work)
 				     "it is set separately on each node, and cannot be combined with other attributes");
 	}
 	work->after->dg->detach_policy = value_or(&work->attrs.diskdetpolicy, work->after->dg->detach_policy);
+	work->after->dg->shares_new_volumes = value_or(&work->attrs.newvolumes, work->after->dg->shares_new_volumes);
 	if (error == 0 && work->attrs.ioship.text != NULL) {
 		error = group_set_ioship(work, work->attrs.ioship.number != 0);
 	}

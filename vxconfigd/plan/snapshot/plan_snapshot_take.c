@@ -15,6 +15,7 @@
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/metadata/volume/settings.h"
+#include "vxconfigd/metadata/volume/sharing.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/snapshot/plan_snapshot.h"
@@ -169,8 +170,10 @@ static int snapshot_take_settings(struct plan_work *work, Vx__Vol *vol, const Vx
 	if (work->attrs.comment.text != NULL) {
 		proto_string_set(&vol->comment, work->attrs.comment.text);
 	}
-	vol->exclusive = value_or(&work->attrs.exclusive, vol->exclusive);
-	vol->block = value_or(&work->attrs.block, vol->block);
+	plan_access(work, vol);
+	if (earlier == nullptr) {
+		sharing_begin(work->after->dg, vol);
+	}
 	snapshot_check_preferred(work, vol);
 	plan_site_check_kept(work, vol);
 	vol->sector_bytes = origin->sector_bytes;

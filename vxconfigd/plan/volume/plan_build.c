@@ -6,6 +6,7 @@
 
 #include "vxconfigd/metadata/recreate.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/sharing.h"
 #include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/plan/volume/plan_stopped.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
@@ -201,6 +202,7 @@ static int remove_cache(struct plan_work *work, Vx__Vol *vol)
 	}
 	proto_free(vol->store);
 	vol->store = NULL;
+	sharing_begin(work->after->dg, vol);
 	plan_quiesce(work, vol->rid);
 	return 0;
 }

@@ -13,6 +13,7 @@
 #include "vxconfigd/describe/description.h"
 #include "vxconfigd/describe/description_index.h"
 #include "vxconfigd/metadata/recreate.h"
+#include "vxconfigd/metadata/volume/sharing.h"
 #include "vxconfigd/plan/volume/plan_build.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
 
@@ -213,6 +214,7 @@ static int volume_finish(struct build *build, const Vx__Described *item)
 		   (has_log && vol->len == 0)) { /* V156 */
 		return build_fail(build, item, "has no data plex (plex=)");
 	}
+	sharing_begin(config->dg, vol);
 	vol->region_len = has_log ? vol->region_len ?: drl_region_len(vol->len) : 0;
 	for_each_plex_of (plex, config, vol) {
 		error = error ?: volume_check_plex(build, item, vol, plex);

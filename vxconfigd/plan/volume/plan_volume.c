@@ -8,11 +8,13 @@
 #include "base/id.h"
 #include "base/proto.h"
 #include "base/size.h"
+#include "vxconfigd/metadata/volume/sharing.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_permissions.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
 #include "vxconfigd/plan/volume/plan_volume_tags.h"
+#include "vxconfigd/plan/work/plan_end.h"
 #include "vxconfigd/plan/work/plan_work.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 #include "vxconfigd/plan/volume/plan_site.h"
@@ -76,14 +78,12 @@ static Vx__VolState volume_first_state(const struct layout *layout)
 	abort();
 }
 
-int plan_access(struct plan_work *work, Vx__Vol *vol, bool exclusive, bool block)
+void plan_access(struct plan_work *work, Vx__Vol *vol)
 {
-	if (exclusive && !vol->exclusive) {
-		plan_quiesce(work, vol->rid); /* V46: nobody opens it meanwhile */
+	if (work->attrs.exclusive.text != NULL) {
+		sharing_declare(vol, work->attrs.exclusive.number != 0);
 	}
-	vol->exclusive = exclusive;
-	vol->block = block;
-	return 0;
+	vol->block = value_or(&work->attrs.block, vol->block);
 }
 
 Vx__Vol *plan_volume_record(struct plan_work *work, const char *name)
@@ -129,7 +129,7 @@ static int volume_add_flat(struct plan_work *work, const char *name, uint64_t le
 		plex_set_first_state(
 			plan_layout_add_plex(work, vol, layout->stripe_width, &allocation->plex[i]), layout);
 	}
-	return plan_access(work, vol, layout->exclusive, layout->block);
+	return 0;
 }
 
 void subvolume_name(const Vx__Config *config, const char *upper, uint32_t column, char *out)
@@ -186,7 +186,7 @@ static int volume_add_layered(struct plan_work *work, const char *name, uint64_t
 	for (uint32_t column = 0; column < stripe->columns; column++) {
 		subvolume_add(work, stripe, column, layout, allocation);
 	}
-	return plan_access(work, vol, layout->exclusive, layout->block);
+	return 0;
 }
 
 int plan_volume_add_placed(struct plan_work *work, const char *name, uint64_t len,
@@ -243,6 +243,8 @@ static int make_finish(struct plan_work *work, Vx__Vol *vol, const struct layout
 {
 	int error = plan_mirror_across(work, vol, layout->across);
 
+	plan_access(work, vol);
+	sharing_begin(work->after->dg, vol);
 	if (error == 0 && layout->allsites) {
 		error = plan_site_bind(work, vol, true, layout->siteconsistent);
 	}
@@ -369,10 +371,28 @@ int plan_volume_set(struct plan_work *work)
 		if (comment != NULL) {
 			proto_string_set(&vol->comment, comment);
 		}
-		error = plan_access(work, vol, value_or(&work->attrs.exclusive, vol->exclusive),
-				    value_or(&work->attrs.block, vol->block));
-		error = error == 0 ? plan_site_set_volume(work, vol) : error;
+		if (work->attrs.exclusive.number != 0 && !vol->exclusive) {
+			plan_quiesce(work, vol->rid); /* V46: nobody opens it meanwhile */
+		}
+		plan_access(work, vol);
+		error = plan_site_set_volume(work, vol);
 		error = error == 0 ? volume_set_checksums(work, vol) : error;
 	}
 	return error;
+}
+
+int plan_end_examination(const Vx__Config *config, const struct plan_env *env, uint64_t vol_rid, bool is_exclusive,
+			 struct plan **out_plan)
+{
+	struct plan_work work = plan_automatic_begin(config, env);
+	Vx__Vol *vol = config_vol_rid(work.after, vol_rid);
+	const bool is_wanted = vol != NULL && sharing_is_undeclared(vol) && !vol->is_examined;
+
+	if (is_wanted && is_exclusive) {
+		sharing_declare(vol, true);
+		plan_quiesce(&work, vol->rid);
+	} else if (is_wanted) {
+		vol->is_examined = true;
+	}
+	return plan_automatic_end(&work, is_wanted, out_plan);
 }

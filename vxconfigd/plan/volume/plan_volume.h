@@ -22,4 +22,9 @@ void subvolume_name(const Vx__Config *config, const char *upper, uint32_t column
 					 const struct layout *layout,
 					 const struct allocation *allocation);
 
+/* V238. Returns 0, or -VX_E_STALE if the volume has gone, or has been declared or examined
+ * meanwhile. */
+[[nodiscard]] int plan_end_examination(const Vx__Config *config, const struct plan_env *env,
+				       uint64_t vol_rid, bool is_exclusive, struct plan **out_plan);
+
 #endif

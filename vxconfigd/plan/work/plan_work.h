@@ -112,8 +112,8 @@ const Vx__Dm *plan_disk_missed(const struct plan_work *work, const Vx__Plex *ple
 /* Returns true if this node can access an up-to-date plex of the volume. */
 bool plan_volume_has_source(const struct plan_work *work, const Vx__Vol *vol);
 
-/* Who may open the volume: one node at a time (V46), the block device of each node (V47). Or the message. */
-int plan_access(struct plan_work *work, Vx__Vol *vol, bool exclusive, bool block);
+/* Applies exclusive= (V235) and block=, where the request has them. */
+void plan_access(struct plan_work *work, Vx__Vol *vol);
 
 /* Takes -o slow and -o iosize into work, or the message. */
 int plan_pace_read(struct plan_work *work);

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/*
- * V251: the master searches a volume or a plex for a signature. It reads the disks, because the
- * volume may be stopped, or have no device on this node.
- */
+/* Finds the ends of a volume or a plex on the disks, and searches them (V251). */
+#include "vxconfigd/group/record_search.h"
+
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,33 +9,31 @@
 
 #include "base/model/new_space.h"
 #include "base/proto.h"
-#include "vxconfigd/disk/disk_search.h"
+#include "vxconfigd/group/configd.h"
+#include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/locate.h"
-#include "vxconfigd/request/request_queue.h"
 
 /* The first superblock of each format lies this near an end. */
 #define EDGE_SECTORS DISK_PIECE_SECTORS_MAX
 
 struct search {
-	struct request *req;
+	const struct group *group;
 	uint64_t rid;
-	void (*done)(void *ctx);
-	void *ctx;
 	struct disk_piece *piece;
 	size_t count;
 };
 
 /* Returns an up-to-date plex whose disks this node sees, or NULL. */
-static const Vx__Plex *plex_to_read(const struct request *req, const Vx__Vol *vol)
+static const Vx__Plex *plex_to_read(const struct group *group, const Vx__Vol *vol)
 {
-	const Vx__Config *config = req->group->config;
+	const Vx__Config *config = group->config;
 
 	for_each_plex_of (plex, config, vol) {
 		bool is_readable = plex_is_current(vol, plex);
 
 		for_each_subdisk_of (sd, config, plex) {
-			is_readable &= disk_by_id(req->configd->disks,
+			is_readable &= disk_by_id(group->configd->disks,
 						  subdisk_disk(config, sd)->diskid) != NULL;
 		}
 		if (is_readable) {
@@ -46,16 +43,16 @@ static const Vx__Plex *plex_to_read(const struct request *req, const Vx__Vol *vo
 	return NULL;
 }
 
-static struct subdisk_range volume_locate(const struct request *req, const Vx__Vol *vol,
+static struct subdisk_range volume_locate(const struct group *group, const Vx__Vol *vol,
 					  uint64_t sector)
 {
-	const Vx__Config *config = req->group->config;
-	const Vx__Plex *plex = plex_to_read(req, vol);
+	const Vx__Config *config = group->config;
+	const Vx__Plex *plex = plex_to_read(group, vol);
 	struct plex_position position = { 0, sector, UINT64_MAX };
 
 	if (plex != NULL && vol->layered) {
 		position = plex_position_of(plex, sector);
-		plex = plex_to_read(req, config_subvolume(config, vol, position.column));
+		plex = plex_to_read(group, config_subvolume(config, vol, position.column));
 	}
 
 	struct subdisk_range range = plex != NULL
@@ -89,13 +86,13 @@ static bool subdisk_awaits_zeroes(const Vx__Config *config, const struct subdisk
 /* Returns false if a part of the range lies on no disk that this node sees. */
 static bool search_add_range(struct search *search, uint64_t sector, uint64_t end)
 {
-	const Vx__Config *config = search->req->group->config;
+	const Vx__Config *config = search->group->config;
 	const Vx__Vol *vol = config_vol_rid(config, search->rid);
 
 	while (sector < end) {
 		const struct subdisk_range range =
 			vol != NULL
-				? volume_locate(search->req, vol, sector)
+				? volume_locate(search->group, vol, sector)
 				: plex_locate(config, config_plex_rid(config, search->rid), sector);
 
 		if (range.sd == NULL) {
@@ -118,37 +115,20 @@ static bool search_add_range(struct search *search, uint64_t sector, uint64_t en
 	return true;
 }
 
-static void search_end(void *ctx, int error, const struct disk_content *found)
+void record_search(const struct group *group, uint64_t rid, disk_search_done *done, void *ctx)
 {
-	struct search *search = ctx;
-	struct plan_content content = { .rid = search->rid, .error = error };
-
-	if (error == 0) {
-		snprintf(content.words, sizeof(content.words), "%s", found->words);
-		snprintf(content.identity, sizeof(content.identity), "%s %s", found->type,
-			 found->uuid);
-	}
-	PROTO_ADD(search->req->content, search->req->content_count, content);
-	search->done(search->ctx);
-	free(search->piece);
-	free(search);
-}
-
-void request_search(struct request *req, uint64_t rid, void (*done)(void *ctx), void *ctx)
-{
-	const Vx__Vol *vol = config_vol_rid(req->group->config, rid);
-	const uint64_t len = vol != NULL ? vol->len : config_plex_rid(req->group->config, rid)->len;
+	const Vx__Vol *vol = config_vol_rid(group->config, rid);
+	const uint64_t len = vol != NULL ? vol->len : config_plex_rid(group->config, rid)->len;
 	const uint64_t edge = MIN(len, EDGE_SECTORS);
-	struct search *search = record_alloc(1, sizeof(*search));
+	struct search search = { .group = group, .rid = rid };
 
-	*search = (struct search){ .req = req, .rid = rid, .done = done, .ctx = ctx };
-	if (!search_add_range(search, 0, edge) ||
-	    !search_add_range(search, MAX(edge, len - edge), len)) {
-		search_end(search, -ENODEV, NULL);
-	} else if (search->count == 0) {
-		search_end(search, 0, &(struct disk_content){ 0 });
+	if (!search_add_range(&search, 0, edge) ||
+	    !search_add_range(&search, MAX(edge, len - edge), len)) {
+		done(ctx, -ENODEV, NULL);
+	} else if (search.count == 0) {
+		done(ctx, 0, &(struct disk_content){ 0 });
 	} else {
-		disk_search(req->configd->disks, search->piece, search->count, len, search_end,
-			    search);
+		disk_search(group->configd->disks, search.piece, search.count, len, done, ctx);
 	}
+	free(search.piece);
 }
