@@ -109,6 +109,23 @@ check "a volume of a destroyed group is absent" gives '.changed == false' volume
 check "... but not one of a deported group" refuses 'not imported' volume '"group": "deported", "name": "db", "state": "absent"'
 check "needs_block is accepted, and changes nothing" gives '.changed == false' volume "$volume, \"needs_block\": true, $CHECK"
 mock vxvol
+sharing_gives() {	# sharing_gives RECORD-MEMBERS WANTED [VALUE-THAT-IS-SET]
+	mock vxprint "*) echo '{\"groups\": [{\"records\": [{$1}]}]}'"
+	gives ".commands == [${3:+\"vxvol -g data set exclusive=$3 db\"}]" volume "$volume, \"exclusive\": $2"
+}
+exclusive='"exclusive": true, "declared_shared": false' shared='"exclusive": false, "declared_shared": true'
+undeclared='"exclusive": false, "declared_shared": false'
+check "an exclusive volume is declared shared" sharing_gives "$exclusive" false off
+check "... and so is an undeclared one of an older release" sharing_gives "$undeclared" false off
+check "... but only once" sharing_gives "$shared" false
+check "... and not by a release that cannot record it" sharing_gives '"exclusive": false' false
+check "a shared volume is made exclusive" sharing_gives "$shared" true on
+check "... and so is an undeclared one" sharing_gives "$undeclared" true on
+check "... but only once" sharing_gives "$exclusive" true
+check "without the option a volume stays as it is" sharing_gives "$undeclared" null
+new='"group": "data", "name": "new", "size": "8m"'
+check "a new volume is declared shared" gives '.commands[0] | test("make new .*exclusive=off")' volume "$new, \"exclusive\": false"
+check "... or gets the default of its group" gives '.commands[0] | test("exclusive") | not' volume "$new"
 resource_has() {	# resource_has AGENT NAME=VALUE...
 	local pair pairs=''
 

@@ -54,7 +54,7 @@ def make_volumes(part: Part) -> None:
     """A node of the lab cannot write to its sysfs otherwise. vxiod has not opened the disks yet."""
     part.sh("mount -o remount,rw /sys; for disk in d1 d2 d3; do "
             "echo 'write through' >/sys/dev/block/$(stat -L -c %Hr:%Lr /dev/vxdisk/$disk)/queue/write_cache; done")
-    part.sh(f"vxdisk setup d1 d2 d4 d5; vxdg -s init {GROUP} d1=d1 d2=d2 d4=d4 d5=d5")
+    part.sh(f"vxdisk setup d1 d2 d4 d5; vxdg -s init {GROUP} d1=d1 d2=d2 d4=d4 d5=d5 newvolumes=shared")
     for name, disks in (("v", "d1 d2"), ("cached", "d4 d5")):
         part.sh(f"vxassist -g {GROUP} make {name} {SIZE_MIB}m layout=mirror logtype=drl block=on {disks}")
         part.wait_for_file(f"/dev/vx/blk/{GROUP}/{name}")

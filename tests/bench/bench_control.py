@@ -155,7 +155,7 @@ def measure_group_sizes(lab, rounds):
     """
     for disk in ("d1", "d2", "d3"):
         lab.run("a", "vxdisk", "setup", disk)
-    lab.run("a", "vxdg", "-s", "init", GROUP, "d1=d1", "d2=d2", "d3=d3")
+    lab.run("a", "vxdg", "-s", "init", GROUP, "d1=d1", "d2=d2", "d3=d3", "newvolumes=shared")
     figures, made = {}, 0
     for volumes in GROUP_SIZES:
         say(f"small changes among {volumes} volumes")

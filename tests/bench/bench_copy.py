@@ -50,7 +50,7 @@ def set_up(lab):
     """The repairs are left to commands, which can be timed."""
     start_product(lab, "auto_reattach = no")
     lab.run("a", "vxdisk", "setup", "d1", "d2", "d3")
-    lab.run("a", "vxdg", "-s", "init", GROUP, "d1=d1", "d2=d2", "d3=d3")
+    lab.run("a", "vxdg", "-s", "init", GROUP, "d1=d1", "d2=d2", "d3=d3", "newvolumes=shared")
     lab.run("a", "vxassist", "-g", GROUP, "make", VOLUME, f"{VOLUME_MIB}m", "layout=mirror", "logtype=drl", "d1", "d2")
     for node in lab.nodes:
         wait_device(lab, node, DEVICE)

@@ -19,7 +19,7 @@ def grow(part: Part, before: tuple[int, int], after: tuple[int, int]) -> None:
     names = [f"d{number + 1}" for number in range(before[1], after[1])]
     pairs = " ".join(f"{name}={name}" for name in names)
     part.sh(f"vxdisk setup {' '.join(names)} privlen=4m")
-    part.sh(f"vxdg -g {GROUP} adddisk {pairs}" if before[1] else f"vxdg -s init {GROUP} {pairs}")
+    part.sh(f"vxdg -g {GROUP} adddisk {pairs}" if before[1] else f"vxdg -s init {GROUP} {pairs} newvolumes=shared")
     if not before[1]:  # A node that has joined waits for this one.
         part.sh(f"vxassist -g {GROUP} make {VOLUME} {VOLUME_MIB}m")
     load(part.lab, (after[0] - before[0]) // MAKERS, "vxassist", "make", f"v{after[0]}.%", *LAYOUT, clients=MAKERS)

@@ -100,7 +100,8 @@ def make_objects(volumes: int, disks: int) -> None:
     further = [f"vxdg -s init g{first} " + " ".join(f"d{disk}" for disk in range(first, min(first + 3, disks + 1)))
                for first in range(10, disks + 1, 3)]
     run(["bash", "-ec", "\n".join([
-        f"vxdisk setup d{{1..{disks}}}", "vxdg -s init data d{1..4}", "vxdg -s init other d{5..7}", *further,
+        f"vxdisk setup d{{1..{disks}}}", "vxdg -s init data d{1..4} newvolumes=shared",
+        "vxdg -s init other d{5..7} newvolumes=shared", *further,
         f"seq {volumes} | xargs -P 4 -I% vxassist -g data make v% 1m {MIRROR} d1 d2",
         DEVICES.removeprefix("do ").replace("{volumes}", str(volumes))])])
 

@@ -168,7 +168,7 @@ def set_up(lab):
     start_product(lab)
     for disk in ("d1", "d2", "d3"):
         lab.run("a", "vxdisk", "setup", disk)
-    lab.run("a", "vxdg", "-s", "init", GROUP, "d1=d1", "d2=d2", "d3=d3")
+    lab.run("a", "vxdg", "-s", "init", GROUP, "d1=d1", "d2=d2", "d3=d3", "newvolumes=shared")
     lab.run("a", "vxassist", "-g", GROUP, "make", VOLUME, f"{VOLUME_MIB}m", "layout=mirror", "nmirror=2", "logtype=drl")
     lab.wait_devices(lab.nodes)
     lab.wait_synced()

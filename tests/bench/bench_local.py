@@ -18,7 +18,8 @@ DEPTHS = {1: 1.2, 32: 2.0}
 def make_volumes(part: Part) -> None:
     part.sh("vxdisk setup b1; vxdisk export b1", "b")
     part.sh("vxdisk setup c1; vxdisk export c1", "c")
-    part.sh(f"vxdisk setup a1 d1 d2; vxdisk export a1; vxdg -s -o fss init {GROUP} a1 b1=b_b1 c1=c_c1; vxdg -s init san d1 d2; "
+    part.sh(f"vxdisk setup a1 d1 d2; vxdisk export a1; vxdg -s -o fss init {GROUP} a1 b1=b_b1 c1=c_c1 newvolumes=shared; "
+            "vxdg -s init san d1 d2 newvolumes=shared; "
             f"vxassist -g {GROUP} make local {VOLUME_MIB}m host:a host:b; "
             f"vxassist -g san make shared {VOLUME_MIB}m layout=mirror; "
             f"for volume in {RAW}/local /dev/vx/rdsk/san/shared; do "

@@ -55,7 +55,7 @@ class Part:
 
     def make_group(self, disks: int) -> None:
         names = [f"d{number + 1}" for number in range(disks)]
-        self.sh(f"vxdisk setup {' '.join(names)}; vxdg -s init {GROUP} {' '.join(f'{n}={n}' for n in names)}")
+        self.sh(f"vxdisk setup {' '.join(names)}; vxdg -s init {GROUP} {' '.join(f'{n}={n}' for n in names)} newvolumes=shared")
 
     def wait_for_file(self, path: str, node: str = "a") -> None:
         self.lab.wait(f"{path} is there", 60,

@@ -24,7 +24,7 @@ print(json.dumps({"ms": (time.monotonic() - began) * 1000, "kib": int(said.stder
 def measure(lab, rounds):
     """Returns {volumes: {command: [figures of a round]}}."""
     lab.run("a", "vxdisk", "setup", "d1", "d2", "d3")
-    lab.run("a", "vxdg", "-s", "init", GROUP, "d1=d1", "d2=d2", "d3=d3")
+    lab.run("a", "vxdg", "-s", "init", GROUP, "d1=d1", "d2=d2", "d3=d3", "newvolumes=shared")
     figures, made = {}, 0
     for volumes in GROUP_SIZES:
         say(f"reading the state of {volumes} volumes")

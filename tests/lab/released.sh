@@ -21,6 +21,7 @@
 
 # shellcheck disable=SC2034 # for the tests
 NEW_BUILD=${LAB_BUILD:-build}
+SHARING='' # These releases do not know newvolumes, and their volumes are shared without it.
 # An upgrade keeps the vxha.conf of the release. 0.1.0 refuses the key compat.
 CONFIGURE="mkdir -p /etc/vxha && echo 'disks = /dev/vxdisk/*' >/etc/vxha/vxha.conf"
 case $RELEASE in
@@ -166,6 +167,28 @@ mount_moves() {	# mount_moves NODE: the mount goes there, has the lines of all e
 	check "... with what was written to it" on "$1" sh -ec "touch /mnt/moves; cmp /mnt/moves $WORK/moves
 		echo $1 | tee -a $WORK/moves >>/mnt/moves; sync /mnt/moves"
 	check "... and its resource has not failed" not output_has files on "$1" crm_mon -1 --exclude=all --include=failures
+}
+
+# V238: the protocol was raised while Pacemaker has the file system mounted on that node, and all nodes write the raw volumes.
+sharing_check() {	# sharing_check NODE MOUNT_ID
+	local other
+
+	other=$(others_of "$1" | xargs | cut -d' ' -f1)
+	wait_for 60 "the volume with the file system has become exclusive" output_has '^on$' on "$other" vxprint -g data -F %exclusive files
+	check "... with a line in the audit" output_has 'makeexclusive.*files' on "$other" vxdctl audit
+	check_is "... and without a restart" "$2" "$(mount_id "$1")"
+	check "... so another node cannot mount it" not on "$other" mount /dev/vx/blk/data/files /mnt
+	check "vxdctl check lists the raw volumes" output_has 'volumes.sharing.*vol1' on "$other" sh -c 'vxdctl check --json | jq -c ".findings[]"; true'
+	stampers_write $NODES
+	mount_moves "$other"
+	# Remedy: volumes.sharing: Run
+	check "one of them is declared shared" on "$other" vxvol -g data set exclusive=off vol1
+	check "... and is not listed any more" not output_has 'volumes.sharing.*vol1' on "$other" sh -c 'vxdctl check --json | jq -c ".findings[]"; true'
+}
+
+# Prints when Pacemaker has last started the file system, and the kernel's id of its mount.
+mount_id() {
+	on "$1" sh -c "cibadmin -Q --xpath \"//lrm_rsc_op[@id='files_last_0'][@on_node='$1']\" | grep -o 'call-id=[^ ]*'; findmnt -no ID /mnt"
 }
 
 volumes_make() {
@@ -387,6 +410,10 @@ backups_check() {
 		check "backup $number is restored" on b vxbackup restore "$BACKUPS" backup=$number saved=restored$number
 		check "... byte for byte" on b cmp "$WORK/saved.$number" $RAW/data/restored$number
 	done
+	check "a restored volume is exclusive (V235)" output_has 'exclusive=on' on b vxprint -g data -l restored3
+	check "the site declares its sharing, and restores again" on b sh -ec \
+		"vxdg -g data set newvolumes=shared; vxbackup restore $BACKUPS saved=shared"
+	check "... and that volume is shared" output_has 'exclusive=off.* declared_shared=on' on b vxprint -g data -l shared
 }
 
 # These two do what vxha.service does. An imported private group keeps vxiod and vxconfigd running when its node leaves.

@@ -108,7 +108,7 @@ completion() {
 			"$tree/packaging/bash-completion/vxha" "$tool" || return
 	done
 	equal vxdisksetup "$(offered vxdisksetup -i f)" format= || return
-	equal attributes "$(offered vxdg set "" | tr '\n' ' ')" "activation= cds= coordinator= dgfailpolicy= diskdetpolicy= fss= ioship= siteconsistent= "
+	equal attributes "$(offered vxdg set "" | tr '\n' ' ')" "activation= cds= coordinator= dgfailpolicy= diskdetpolicy= fss= ioship= newvolumes= siteconsistent= "
 }
 
 check "vxha.conf: the sample has all keys with their defaults" sample_is_complete

@@ -12,7 +12,8 @@ story_2() {
 	for n in $NODES; do
 		typed "$n" "vxdisk setup ${n}1 && vxdisk export ${n}1"
 	done
-	typed a "vxdg -s -o fss init $GROUP a1=a1 b1=b_b1 c1=c_c1"
+	say "A volume serves one node at a time, unless sharing is declared. Here all nodes will write at once: newvolumes=shared."
+	typed a "vxdg -s -o fss init $GROUP a1=a1 b1=b_b1 c1=c_c1 newvolumes=shared"
 	await 10 "all nodes say enabled,shared" group_enabled
 	typed b "vxdisk list"
 	prove "node b shows two disks of other nodes" test "$(grep -c "$GROUP *online shared remote" <<<"$OUT")" = 2

@@ -9,7 +9,8 @@ story_2() {
 	for n in d1 d2 d3; do
 		typed a "vxdisk setup $n"
 	done
-	typed a "vxdg -s init $GROUP d1=d1 d2=d2 d3=d3"
+	say "A volume serves one node at a time, unless sharing is declared. Here all nodes will write at once: newvolumes=shared."
+	typed a "vxdg -s init $GROUP d1=d1 d2=d2 d3=d3 newvolumes=shared"
 	for n in $NODES; do
 		await 10 "node $n says enabled,shared" group_enabled "$n"
 		typed "$n" "vxdg list"

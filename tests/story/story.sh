@@ -17,6 +17,7 @@ TREE=$(cd "$STORY_DIR/../.." && pwd)
 NODES="a b c"
 LOCAL=${LOCAL:-} # not empty: the disks are inside the nodes
 GROUP=data VOLUME=vol1
+SHARING=newvolumes=shared # All nodes write to the volumes of the story at once.
 FOURTH=d4 # the disk that the group lacks at first; node a has it in either kind of lab
 [ -z "$LOCAL" ] || FOURTH=a2
 DEVICE=/dev/vx/rdsk/$GROUP/$VOLUME
@@ -256,7 +257,7 @@ story_need() {
 		story_need cluster
 		if ! on a vxprint -g "$GROUP" >/dev/null 2>&1; then
 			prove "disks are set up" disks_set_up $(story_disks 3)
-			prove "the disk group is made" on a vxdg -s ${LOCAL:+-o fss} init "$GROUP" $(disk_pairs a $(story_disks 3))
+			prove "the disk group is made" on a vxdg -s ${LOCAL:+-o fss} init "$GROUP" $(disk_pairs a $(story_disks 3)) $SHARING
 		fi
 		await 20 "the disk group is enabled on all nodes" group_enabled
 		;;

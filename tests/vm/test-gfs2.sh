@@ -90,7 +90,7 @@ start_cluster_local() {
 	check "all nodes join" start_vxha
 	check "both nodes export their disks" on_all 'vxdisk setup disk; vxdisk export disk'
 	wait_for 120 "n1 sees the disk of n2" on n1 vxdisk list n2_disk
-	check "a shared group is made" on n1 vxdg -s -o fss init data d1=disk d2=n2_disk
+	check "a shared group is made" on n1 vxdg -s -o fss init data d1=disk d2=n2_disk newvolumes=shared
 	check "Pacemaker activates it" manage_group data
 }
 

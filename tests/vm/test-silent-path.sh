@@ -84,7 +84,7 @@ check "vxha is configured" on n1 'systemctl start corosync
 	printf "compat = 2\nfencing = unsafe-none\ndisks = /dev/disk/by-id/wwn-*\n" >/etc/vxha/vxha.conf'
 check "vxha starts" alone_start
 check "the volumes are made" on n1 "vxdisk setup $(lun 1) $(lun 2) $(lun 3) $(lun 4)
-	vxdg -s init data d1=$(lun 1) d2=$(lun 2); vxdg init own d3=$(lun 3) d4=$(lun 4)
+	vxdg -s init data d1=$(lun 1) d2=$(lun 2) newvolumes=shared; vxdg init own d3=$(lun 3) d4=$(lun 4)
 	vxassist -g data make vol1 32m layout=mirror; vxassist -g own make vol2 32m layout=mirror"
 check "... and have their devices" start_volumes
 

@@ -75,7 +75,7 @@ check "another user cannot read that volume" not as postgres n2 dd if=/dev/vx/ds
 check "a plain volume gets ext4 on n1" on n1 "vxassist -g data make plain 16m && mkfs.ext4 -q $PLAIN && mount $PLAIN /mnt"
 wait_for 60 "the device of n2 becomes read-only" output_has 1 on n2 blockdev --getro $PLAIN
 check "... so cp fails there" not on n2 cp /etc/passwd $PLAIN
-check "... and so does a writable mount" not on n2 mount -w $PLAIN /mnt
+check "... and so does a mount" not on n2 mount $PLAIN /mnt
 check "n1 unmounts it" on n1 umount /mnt
 for move in 1 2 3; do
 	for node in n2 n1; do

@@ -254,7 +254,7 @@ vm_start 1 --luns 3 --size 512
 check "the node is prepared" alone_prepare '/dev/disk/by-id/wwn-* /dev/ublkb*'
 check "the node joins" alone_start
 check "the volumes are made" on n1 "vxdisk setup $(lun 1) $(lun 2) $(lun 3)
-	vxdg -s init data d1=$(lun 1) d2=$(lun 2) d3=$(lun 3); vxdg -g data set activation=sw
+	vxdg -s init data d1=$(lun 1) d2=$(lun 2) d3=$(lun 3) newvolumes=shared; vxdg -g data set activation=sw
 	vxassist -g data make raw 16m layout=mirror nmirror=2 logtype=drl
 	vxassist -g data make fs 320m d3
 	vxassist -g data make striped 16m layout=stripe ncol=2 stripeunit=64k"

@@ -220,6 +220,7 @@ table_vxdg() {
 		2 1023 vxdg -s init other d4 minor=-1
 		2 1023 vxdg -s init other d4 nconfig=0
 		2 1023 vxdg -s init other d4 cds=nosuch
+		2 1023 vxdg -s init other d4 newvolumes=nosuch
 		11 1010 vxdg -s init other d4 nlog=some
 		1 1132 vxdg -s init other d4 minor=1 minor=2
 		1 1119 vxdg -g data -s init other d4

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=170 cpu=125
+# test: tier=ci lab=own seconds=200 cpu=145
 #
 # Each verb that can overwrite, cut or remove data, against each state of its target, without and with -f (V250, V251,
 # V252). A cell keeps the data, or is refused with the cause and the way on, unless may_take() says that it was asked for.
@@ -75,6 +75,8 @@ role_script() {
 	case $1 in
 	fsgen) echo "$t; $ext4 $RAW/t" ;;
 	gen) echo "$t usetype=gen; $ext4 $RAW/t" ;;
+	journal) echo "$t usetype=gen; vxassist -g data make fs 4m init=zero d4; mkfs.ext4 -qF -b 1024 -O journal_dev $BLOCK/t
+		mkfs.ext4 -qF -b 1024 -J device=$BLOCK/t $BLOCK/fs" ;;
 	swap) echo "$t usetype=gen; mkswap -q $RAW/t" ;;
 	partitioned) echo "$t usetype=gen; echo label:gpt | sfdisk -q $RAW/t" ;;
 	layered) echo "vxassist -g data make t 2m init=zero usetype=gen layout=stripe-mirror ncol=2 stripeunit=8k; $ext4 $RAW/t" ;;
@@ -92,8 +94,8 @@ role_script() {
 	esac
 }
 
-hold() {	# hold COMMAND: it runs on b until release
-	on b sh -c "$1 >/dev/null 2>&1 & echo \$! >/tmp/holder" && poll 20 - output_has '\(pid' on b vxclustadm volumes
+hold() {	# hold COMMAND [PATTERN of its use]: it runs on b until release
+	on b sh -c "$1 >/dev/null 2>&1 & echo \$! >/tmp/holder" && poll 20 - output_has "${2:-\\(pid}" on b vxclustadm volumes
 }
 
 hold_export() {
@@ -101,11 +103,15 @@ hold_export() {
 }
 
 state_make() {
-	on a sh -ec "vxdg -s init data d1 d2 d3 d4; vxassist -g data make o 2m init=zero d3; $(role_script "$ROLE")" || return 1
+	on a sh -ec "vxdg -s init data d1 d2 d3 d4 newvolumes=shared; vxassist -g data make o 2m init=zero d3; $(role_script "$ROLE")" || return 1
 	[ "$USE" = idle ] || poll 20 - on b test -b $BLOCK/t || return 1
 	case $USE in
 	mounted-here) on a sh -ec "mount $BLOCK/t /mnt; sync -f /mnt" ;;
 	mounted-there) on b sh -ec "mount $BLOCK/t /mnt; sync -f /mnt" ;;
+	container) hold "unshare -m sh -c 'mount $BLOCK/t /mnt && sync -f /mnt && exec sleep 900'" 'mounted at' ;;
+	detached) on b sh -ec "mount $BLOCK/t /mnt; sync -f /mnt" && hold 'sleep 900 </mnt' 'mounted at' && on b umount -l /mnt ;;
+	file-system) on b sh -ec "mount -o journal_path=$BLOCK/t $BLOCK/fs /mnt; sync -f /mnt" ;;
+	loop) on b sh -ec "$TEST_DIR/loop-mount $BLOCK/t /mnt; sync -f /mnt" ;;
 	block-device) hold "sleep 900 <$BLOCK/t" ;;
 	file) hold "sleep 900 <$RAW/t" ;;
 	nbd) hold_export t ;;
@@ -121,7 +127,7 @@ state_end() {
 	case $USE in
 	idle) ;;
 	mounted-here) on a umount /mnt ;;
-	mounted-there) on b umount /mnt ;;
+	mounted-there | file-system | loop) on b umount /mnt ;;
 	*) on b sh -c 'kill $(cat /tmp/holder)' ;;
 	esac && poll 20 - group_is_destroyed
 }
@@ -226,9 +232,10 @@ check "a new volume in the space of a removed file system needs no -f" on a sh -
 	vxdg destroy data"
 
 CELLS=0 REFUSED=0
-for use in mounted-here mounted-there block-device file nbd; do
+for use in mounted-here mounted-there container detached loop block-device file nbd; do
 	state gen $use
 done
+state journal file-system
 for role in snapshot origin; do # Some verbs take only these.
 	state $role mounted-there
 	state $role nbd

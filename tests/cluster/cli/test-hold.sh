@@ -38,7 +38,7 @@ done
 check "the agent's probe of a group that does not exist says stopped" agent_exits 7 a monitor
 check "... and its stop succeeds" agent_exits 0 a stop
 check "a group with two volumes is made" on a sh -ec 'vxdisk setup d1 d2; vxdg -s init data d1=d1 d2=d2
-	vxassist -g data make vol1 8m exclusive=on; vxassist -g data make shared 8m block=on'
+	vxassist -g data make vol1 8m exclusive=on; vxassist -g data make shared 8m block=on exclusive=off'
 wait_for 30 "both nodes have the device" device_there
 
 echo "# vxedit"

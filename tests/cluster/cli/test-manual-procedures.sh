@@ -137,7 +137,7 @@ page_cluster_start --spare
 mkdir "$JOURNALS"
 check "the group and the volume of the pages" at a 'vxdisk setup lun1 lun2 lun3
 	vxdg -s init data d1=lun1 d2=lun2 d3=lun3
-	vxassist -g data make vol1 16m layout=mirror logtype=drl d1 d2'
+	vxassist -g data make vol1 16m layout=mirror logtype=drl exclusive=off d1 d2'
 check "the group is a resource" at a "sh $PAGE_TREE/crm-examples/10-vxclust-demo.pcs.sh data"
 check "... and is started" all_joined
 

@@ -131,7 +131,7 @@ wait_for 40 "all is well" says b 0 ^OK
 
 # ---- a file system for one host ----
 V=/dev/vx/dsk/data/files
-check "a volume gets ext4" on a sh -ec "vxassist -g data make files 8m d3; mkfs.ext4 -q $V"
+check "a volume gets ext4" on a sh -ec "vxassist -g data make files 8m exclusive=off d3; mkfs.ext4 -q $V"
 wait_for 20 "b mounts it read-only, in a mount namespace of its own" on b unshare -m sh -ec \
 	"mount -r $V /mnt; setsid -f sleep 600 </dev/null >/dev/null 2>&1"
 check "one mount is no problem" says b 0 ^OK

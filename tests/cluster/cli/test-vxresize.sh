@@ -4,7 +4,7 @@
 #
 # vxresize changes a volume and its file system together, and a refusal changes neither.
 #
-#	a, b without Pacemaker		data/ext: ext4, data/xfs: XFS, both mirrored
+#	a, b without Pacemaker		data/ext: ext4, declared shared; data/xfs: XFS, exclusive; both mirrored
 # Rules: V33, V46, V56.
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
@@ -47,7 +47,7 @@ for node in $NODES; do
 	check "$node joins" on "$node" vxclustadm startnode
 done
 check "a group with two volumes is made" on a sh -ec 'vxdisk setup d1 d2 d3; vxdg -s init data d1=d1 d2=d2 d3=d3
-	vxassist -g data make ext 40m layout=mirror logtype=drl init=active
+	vxassist -g data make ext 40m layout=mirror logtype=drl init=active exclusive=off
 	vxassist -g data make xfs 320m layout=mirror logtype=drl init=active'
 wait_for 30 "node b has the block devices" on b test -b $EXT -a -b $XFS
 
@@ -91,6 +91,7 @@ check_is "... to its length" 72 "$(ext4_mib b)"
 typed b "vxresize -g data --json ext -16m"
 check "it has shrunk, and the result is JSON" json_is '.old_length == 147456 and .length == 114688 and .fstype == "ext4"' <<<"$OUT"
 check_is "... with its volume" "56 56" "$(length_mib ext) $(ext4_mib b)"
+check "it becomes exclusive" on b vxvol -g data set exclusive=on ext
 check "a resize2fs that has the device open for long" on b sh -ec 'mkdir /tmp/slow; cd /tmp/slow; cat >resize2fs; chmod +x resize2fs' <<'END'
 #!/bin/sh
 [ "$1" = -P ] || { exec 3<>"$1"; touch /tmp/slow/open; while [ -e /tmp/slow/open ]; do sleep 0.1; done; }
@@ -99,15 +100,14 @@ END
 on b sh -c 'PATH=/tmp/slow:$PATH vxresize -g data ext -4m' &
 resizing=$!
 wait_for 60 "... is under way" on b test -e /tmp/slow/open
-check "node a cannot mount meanwhile" not on a mount -w $EXT /mnt
+check "node a cannot mount meanwhile" not on a mount $EXT /mnt
 check "resize2fs goes on" on b rm /tmp/slow/open
 check "... and vxresize ends" wait $resizing
-check "the volume is not exclusive afterwards" not output_has 'exclusive=on' on a vxprint -g data -l ext
 check "it grows again" on b vxresize -g data ext 56m
 check "the file system is consistent, and has its data" on a sh -ec "e2fsck -fn $EXT; mount $EXT /mnt; md5sum -c /tmp/sum; umount /mnt"
 
 echo "# an exclusive volume that is held"
-check "node a holds it" on a sh -ec 'vxvol -g data set exclusive=on ext; vxvol -g data hold ext'
+check "node a holds it" on a vxvol -g data hold ext
 check "node b cannot resize it" refuses 'node a: .*held by vxvol hold' b vxresize -g data ext +8m
 check "node a can" on a vxresize -g data ext +8m
 check_is "... with its volume" "64 64" "$(length_mib ext) $(ext4_mib a)"

@@ -42,7 +42,7 @@ fixture_make() {
 		dd if=/dev/zero of=/dev/vxdisk/d6 bs=1M count=1 oflag=direct conv=notrunc status=none
 		vxdisk scandisks
 		vxdisk -f setup d1 d2 d3 d4 d5 privlen=1m
-		vxdg -s init dg1 disk01=d1 disk02=d2 disk03=d3 disk04=d4
+		vxdg -s init dg1 disk01=d1 disk02=d2 disk03=d3 disk04=d4 newvolumes=shared
 		vxassist -g dg1 make vol1 20m disk01
 		vxassist -g dg1 make m2 10m layout=mirror,nolog init=active disk02 disk03
 		vxassist -g dg1 make mvol 10m layout=mirror,log init=active disk02 disk03

@@ -68,7 +68,8 @@ enter_used_elsewhere() {
 }
 
 enter_used_here() {
-	on b pkill -x sleep && on a vxdg -g data set activation=sw && poll 20 - on a mount -w /dev/vx/dsk/data/vol1 /mnt
+	on b pkill -x sleep && on a vxdg -g data set activation=sw && poll 20 - on a mount /dev/vx/dsk/data/vol1 /mnt &&
+		on a test -w /mnt
 }
 
 volume_is_in_sync() {

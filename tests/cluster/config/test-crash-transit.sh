@@ -84,7 +84,7 @@ row() {	# row OPERATION POINT[:N] ACTION
 lab_start 2 --pacemaker --disks 4 --size 48
 story_need cluster
 check "a group with two mirrors is there" on a sh -ec "vxdg list $GROUP || {
-	vxdisk setup d1 d2 d3 d4 privlen=1m; vxdg -s init $GROUP d1 d2 d3 d4
+	vxdisk setup d1 d2 d3 d4 privlen=1m; vxdg -s init $GROUP d1 d2 d3 d4 newvolumes=shared
 	vxassist -g $GROUP make $VOLUME 4m layout=mirror logtype=drl init=zero d1 d2
 	vxassist -g $GROUP make guest 4m layout=mirror logtype=drl init=zero d3 d4; }"
 rows_run 'split|join' "$@"

@@ -54,10 +54,11 @@ check "the alert agent is installed" on_all \
 check "alerts is loaded" load_example pcs alerts AGENT=/var/lib/pacemaker/alert_file.sh RECIPIENT=$ALERTS
 wait_for 120 "all nodes are members" all_members
 check "three groups are made" on a sh -ec "vxdisk setup d1 d2 d3 d4 d5 d6 d7 privlen=1m
-	vxdg -s init data d1=d1 d2=d2 d3=d3 d4=d4 d7=d7; vxdg -s init ledger d5; vxdg -s init archive d6
+	vxdg -s init data d1=d1 d2=d2 d3=d3 d4=d4 d7=d7
+	vxdg -s init ledger d5 newvolumes=shared; vxdg -s init archive d6 newvolumes=shared
 	vxdisk -g data settag d1 d2 site=east; vxdisk -g data settag d3 d4 site=west; vxdisk -g data settag d7 site=town
 	vxdg -g data addsite east; vxdg -g data addsite west; vxdg -g data set siteconsistent=on
-	vxassist -g data make vol1 8m exclusive=on
+	vxassist -g data make vol1 8m
 	vxassist -g ledger make vol1 4m; vxassist -g archive make vol1 4m"
 check "shared-group is loaded" load_example pcs shared-group DG=data
 check "two groups are deactivated" on_all sh -ec 'vxdg -g ledger set activation=off; vxdg -g archive set activation=off'

@@ -29,9 +29,9 @@ write_to() {	# write_to GROUP VOLUME: 1 MiB from each node
 lab_start 3 --pacemaker --disks 6 --size 128
 story_need cluster
 check "disks are set up" on a sh -c 'for d in d1 d2 d3 d4 d5 d6; do vxdisk setup $d || exit 1; done'
-check "a group of two disks" on a vxdg -s init two d1=d1 d2=d2
+check "a group of two disks" on a vxdg -s init two d1=d1 d2=d2 newvolumes=shared
 check "a mirror on them" on b vxassist -g two make v 20m layout=mirror logtype=drl
-check "a group of four disks" on a vxdg -s init four d3=d3 d4=d4 d5=d5 d6=d6
+check "a group of four disks" on a vxdg -s init four d3=d3 d4=d4 d5=d5 d6=d6 newvolumes=shared
 check "a mirror on two of them" on b vxassist -g four make w 20m layout=mirror d3 d5
 wait_for 60 "all plexes are equal" eval 'GROUP=two VOLUME=v volume_synced && volume_runs_on two 2'
 check "all nodes write" write_to two v

@@ -50,7 +50,7 @@ group_gone() {
 lab_start 3 --pacemaker --disks $DISKS --size 64
 story_need cluster
 check "all disks are set up" on a sh -ec "for d in \$(seq $DISKS); do vxdisk setup d\$d; done"
-check "a disk group of five disks" on a vxdg -s init "$GROUP" d5=d5 d6=d6 d7=d7 d8=d8 d9=d9
+check "a disk group of five disks" on a vxdg -s init "$GROUP" d5=d5 d6=d6 d7=d7 d8=d8 d9=d9 newvolumes=shared
 check "all others are added" every_disk on a vxdg -g "$GROUP" adddisk
 wait_for 20 "the group is enabled on all nodes" group_enabled
 check "the copies are where they were" copies_are

@@ -65,7 +65,7 @@ has_left_d2() {
 
 group_make() {
 	on a sh -ec "! vxprint -g $GROUP >/dev/null 2>&1 || { vxvol -g $GROUP stopall; vxdg destroy $GROUP; }
-		vxdisk -f setup d1 d2 d3 d4 d5 privlen=1m; vxdg -s init $GROUP d1 d3 d4 d5 d2; vxedit -g $GROUP set reserve=on d3 d5
+		vxdisk -f setup d1 d2 d3 d4 d5 privlen=1m; vxdg -s init $GROUP d1 d3 d4 d5 d2 newvolumes=shared; vxedit -g $GROUP set reserve=on d3 d5
 		vxassist -g $GROUP make $VOLUME 12m layout=mirror,nolog init=zero d1 d2; vxassist -g $GROUP addlog $VOLUME d5"
 }
 

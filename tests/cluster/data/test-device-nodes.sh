@@ -41,7 +41,7 @@ for node in $NODES; do
 done
 wait_for 60 "all are members" all_members
 check "a group with two volumes is made" on c sh -c "vxdisk setup d1 d2 && vxdg -s init $GROUP d1=d1 d2=d2 &&
-	vxassist -g $GROUP make fs 64m layout=mirror logtype=drl init=active &&
+	vxassist -g $GROUP make fs 64m layout=mirror logtype=drl init=active exclusive=off &&
 	vxassist -g $GROUP make one 64m layout=stripe ncol=2 exclusive=on"
 
 echo "# paths"
@@ -118,8 +118,8 @@ check "a probe is not" on b dd if="$RDSK/one" of=/dev/null count=1 bs=4k iflag=d
 check "node a unmounts lazily, with a file open" on a sh -c 'sleep 600 </mnt/file >/dev/null 2>&1 & echo $! >/run/holder; sleep 0.2; umount -l /mnt'
 check "that still keeps b out" mount_is_refused b "$DSK/one"
 check "the file is closed" on a sh -c 'kill "$(cat /run/holder)"'
-# Without -w, a mount that begins just before the device is writable again falls back to read-only.
-wait_for 10 "then b mounts it" on b mount -w "$DSK/one" /mnt
+# V237: a mount that begins just before the device is writable again fails, and does not come up read-only.
+wait_for 10 "then b mounts it" on b mount "$DSK/one" /mnt
 check "... and finds the data" on b sh -c 'grep -x a /mnt/file && echo b >/mnt/file && sync /mnt/file'
 check "now a is kept out" mount_is_refused a "$DSK/one"
 inject "the holder dies" lab crash b

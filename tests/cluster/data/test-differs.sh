@@ -80,7 +80,7 @@ recovering() {	# on NODE a recovery of the volume is under way
 lab_start 3 --pacemaker --disks 5 --size 128
 story_need cluster
 check "disks are set up" on a vxdisk setup d1 d2 d3 d4 d5
-check "the disk group is made" on a vxdg -s init "$GROUP" d1=d1 d2=d2 d3=d3 d4=d4 d5=d5
+check "the disk group is made" on a vxdg -s init "$GROUP" d1=d1 d2=d2 d3=d3 d4=d4 d5=d5 newvolumes=shared
 
 volume wide
 check "a volume of two disks in each mirror is made" on a vxassist -g "$GROUP" make wide 150m layout=mirror nmirror=2 d1 d2 d3 d4

@@ -56,7 +56,7 @@ late_write() {	# late_write HOW PATH [LAST-CODE]
 lab_start 2 --disks 1 --size 48
 check "both nodes join" start_all
 check "an exclusive volume is made" on a sh -ec "vxdisk setup d1 privlen=1m; vxdg -s init data d1
-	vxassist -g data make vol1 4m exclusive=on; vxassist -g data make plain 4m"
+	vxassist -g data make vol1 4m; vxassist -g data make plain 4m exclusive=off"
 wait_for 20 "b has its device" on b test -b "$V" -a -b /dev/vx/dsk/data/plain
 check "b gets a node that vxiod does not know" on b sh -c "mknod /tmp/own b \$(stat -c '0x%t 0x%T' $V)"
 
@@ -105,10 +105,11 @@ check "a takes the volume, and writes" a_writes TWO
 check "b reads again" user_end "head -c 3 $V"
 check_is "... and gets no stale page" TWO "$(on b cat /tmp/last)"
 
-check "b has another volume open" user_begin /dev/vx/dsk/data/plain "$(cached OLD)"
-check "that one cannot become exclusive" fails_with 'open' a vxvol -g data set exclusive=on plain
+check "b writes into its cache of a shared volume" user_begin /dev/vx/dsk/data/plain "$(cached OLD)"
+check "that one becomes exclusive" on a vxvol -g data set exclusive=on plain
+check "... and b keeps it" fails_with busy a dd if=/dev/vx/rdsk/data/plain of=/dev/null count=1
 check "b closes it" user_end
-check "now it can" on a vxvol -g data set exclusive=on plain
+wait_for 10 "its write has landed" output_has '^OLD' on a head -c 3 /dev/vx/rdsk/data/plain
 
 check "b gets the kernel's node of the device" on b sh -ec "vxvol -g data set block=on vol1
 	mknod /dev/\$(basename \$(realpath /sys/dev/block/\$(stat -c '%Hr:%Lr' $V))) b \$(stat -c '0x%t 0x%T' $V)

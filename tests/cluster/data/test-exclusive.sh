@@ -45,20 +45,20 @@ exclusive_is() {	# exclusive_is on|off: on every node
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need volume
 
-# ---- it becomes exclusive while nobody has it open ----
+# ---- it becomes exclusive while one node has it open (V236) ----
 writer_start b b-own --from 0 --count 10000
+writer_start a a-own --from 20000 --count 1000
 writes b
-check "not while it is open; the message says where and by whom" \
-	output_has "refused by node b: volume $VOLUME is open: stamp \(pid [0-9]+\)" \
-	on a sh -c "! vxvol -g $GROUP set exclusive=on $VOLUME 2>&1"
+writes a
+check "not while two have it open; the message says where and by whom" \
+	output_has "refused by node [ab]: volume $VOLUME is open: stamp \(pid [0-9]+\); another node uses it too" \
+	on c sh -c "! vxvol -g $GROUP set exclusive=on $VOLUME 2>&1"
 check "... nor is it said to be possible" not on a vxvol -g "$GROUP" -n set exclusive=on "$VOLUME"
-check "a opens it, too" opens a
-writers_stop b
-wait_for 10 "then it becomes exclusive" on c vxvol -g "$GROUP" set exclusive=on "$VOLUME"
+writers_stop a
+wait_for 10 "with one user it becomes exclusive" on c vxvol -g "$GROUP" set exclusive=on "$VOLUME"
 wait_for 5 "all nodes know it" exclusive_is on
 
 # ---- one node at a time ----
-writer_start b b-own --from 0 --count 10000
 writes b
 check "another process of b opens it" opens b
 check "a does not" busy a

@@ -3,10 +3,10 @@
 # test: tier=ci lab=own seconds=70 cpu=20
 #
 # Pacemaker fails two file systems over, by a move and by a crash in turn, and they always come up writable. The volume of one
-# is exclusive. FAILOVERS=N sets their number.
+# has become exclusive while it was mounted. FAILOVERS=N sets their number.
 #
 #	a, b, c with Pacemaker: ext4 -> /dev/vx/dsk/data/{plain,sole}
-# Rules: V232, V234.
+# Rules: V232, V234, V236, V237.
 # shellcheck source=tests/lab/testlib.sh
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh
@@ -42,6 +42,7 @@ colocation both-with-data inf: both vxdg-data-clone
 commit
 END
 wait_for 120 "they are mounted" find_server none
+check "the shared one becomes exclusive" on a vxvol -g data set exclusive=on plain
 
 for ((turn = 1; turn <= ${FAILOVERS:-4}; turn++)); do
 	old=$server

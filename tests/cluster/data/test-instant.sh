@@ -142,7 +142,7 @@ for node in $NODES; do
 done
 wait_for 60 "all are members" settled 3 a b c
 check "a group with its volumes and a mirrored cache" on a sh -ec "vxdisk setup d1 d2 d3 d4 d5 privlen=1m
-	vxdg -s init $GROUP d1=d1 d2=d2 d3=d3 d4=d4 d5=d5; vxedit -g $GROUP set reserve=on d5
+	vxdg -s init $GROUP d1=d1 d2=d2 d3=d3 d4=d4 d5=d5 newvolumes=shared; vxedit -g $GROUP set reserve=on d5
 	vxassist -g $GROUP make vol1 ${MIB}m layout=mirror logtype=drl d1 d2
 	vxassist -g $GROUP make lay ${MIB}m layout=stripe-mirror ncol=2 logtype=drl
 	for name in full lay-full late-full; do vxassist -g $GROUP make \$name ${MIB}m d3; vxsnap -g $GROUP prepare \$name d3; done

@@ -56,7 +56,7 @@ reads_zeroes() {	# reads_zeroes NODE VOLUME FIRST-MIB
 
 lab_start 2 --disks 4 --size $((4 * 1024 * 1024 + 2048))
 check "both nodes join" start_all
-check "a group is made" on a sh -ec "vxdisk setup d1 d2 d3 d4 privlen=1m; vxdg -s init data d1=d1 d2=d2 d3=d3 d4=d4"
+check "a group is made" on a sh -ec "vxdisk setup d1 d2 d3 d4 privlen=1m; vxdg -s init data d1=d1 d2=d2 d3=d3 d4=d4 newvolumes=shared"
 check "a volume leaves other data on each disk" on a sh -ec "for d in d1 d2 d3; do
 	vxassist -g data make old 8m \$d; dd if=/dev/urandom of=$RAW/old bs=1M count=8 oflag=direct conv=notrunc
 	vxedit -g data -rf rm old; done"

@@ -53,7 +53,7 @@ for node in $NODES; do
 done
 wait_for 60 "all are members" settled 3 a b c
 check "a group with a mirrored volume" on a sh -ec "vxdisk setup d1 d2 d3 d4 d5 d6 d7 d8 privlen=1m
-	vxdg -s init $GROUP d1=d1 d2=d2 d3=d3 d4=d4 d5=d5 d6=d6 d7=d7 d8=d8
+	vxdg -s init $GROUP d1=d1 d2=d2 d3=d3 d4=d4 d5=d5 d6=d6 d7=d7 d8=d8 newvolumes=shared
 	vxassist -g $GROUP make $VOLUME ${MIB}m layout=mirror logtype=drl d1 d2"
 wait_for 20 "all nodes have the device" on_all test -f "$DEVICE"
 for node in $NODES; do

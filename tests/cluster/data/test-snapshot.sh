@@ -110,7 +110,7 @@ for node in b c; do
 	check "$node joins" on "$node" vxclustadm startnode
 done
 wait_for 60 "all are members" settled 3 a b c
-check "a group with three volumes" on a sh -ec "vxdisk setup d1 d2 d3 d4; vxdg -s init $GROUP d1=d1 d2=d2 d3=d3 d4=d4
+check "a group with three volumes" on a sh -ec "vxdisk setup d1 d2 d3 d4; vxdg -s init $GROUP d1=d1 d2=d2 d3=d3 d4=d4 newvolumes=shared
 	vxassist -g $GROUP make vol1 64m layout=mirror init=active; vxassist -g $GROUP make wal 4m
 	vxassist -g $GROUP make fs 16m block=on"
 wait_for 20 "all nodes have the devices" on_all test -f "$DEVICE" -a -b "$BLK/fs"

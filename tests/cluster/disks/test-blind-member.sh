@@ -28,7 +28,7 @@ story_need cluster
 check "disks are set up" on a sh -c 'for d in d1 d2 d3 d4; do vxdisk setup $d || exit 1; done'
 check "a group of two disks" on a vxdg -s init pair d1=d1 d2=d2
 check "a mirror on them" on a vxassist -g pair make v 20m layout=mirror
-check "another group" on a vxdg -s init data d3=d3 d4=d4
+check "another group" on a vxdg -s init data d3=d3 d4=d4 newvolumes=shared
 check "a volume of it" on a vxassist -g data make vol1 20m
 master=$(master_node)
 blind=$(slave_nodes | head -n 1) leaver=$(slave_nodes | tail -n 1)

@@ -31,7 +31,7 @@ damage() {	# damage DISK: the beginning of its public region
 lab_start 3 --pacemaker --disks 6 --size 256
 story_need cluster
 check "disks are set up" on a sh -c 'for d in d1 d2 d3 d4 d5 d6; do vxdisk setup $d || exit 1; done'
-check "a group" on a vxdg -s init "$GROUP" d1=d1 d2=d2 d3=d3 d4=d4 d5=d5 d6=d6
+check "a group" on a vxdg -s init "$GROUP" d1=d1 d2=d2 d3=d3 d4=d4 d5=d5 d6=d6 newvolumes=shared
 for v in r1 r2; do
 	check "a mirror with a log: $v" on a vxassist -g "$GROUP" make "$v" 30m layout=mirror logtype=drl d1 d2 d3
 done

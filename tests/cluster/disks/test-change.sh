@@ -27,7 +27,7 @@ attach_lun() {
 lab_start 2 --disks 4 --size 48
 check "both nodes join" start_all
 check "a mirror on d1 and d2, and a plain volume on d3" on a sh -ec "vxdisk setup d1 d2 d3 d4 privlen=1m
-	vxdg -s init data m1=d1 m2=d2 m3=d3; vxassist -g data make vol1 4m layout=mirror logtype=drl init=active m1 m2
+	vxdg -s init data m1=d1 m2=d2 m3=d3 newvolumes=shared; vxassist -g data make vol1 4m layout=mirror logtype=drl init=active m1 m2
 	vxassist -g data make plain 2m m3"
 wait_for 20 "both have the device" device_there
 load_start

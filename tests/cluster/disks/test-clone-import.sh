@@ -31,7 +31,7 @@ rename_cluster() {
 lab_start 2 --disks 4 --size 48
 check "a reaches d4 through a path that can hang" on a "$TREE/build/tests/hangdisk" /dev/vxdisk/d4
 check "both nodes join" start_all
-check "a mirror on d1 and d2" on a sh -ec "vxdisk setup d1 d2 privlen=1m; vxdg -s init data m1=d1 m2=d2
+check "a mirror on d1 and d2" on a sh -ec "vxdisk setup d1 d2 privlen=1m; vxdg -s init data m1=d1 m2=d2 newvolumes=shared
 	vxassist -g data make vol1 4m layout=mirror logtype=drl init=active"
 wait_for 20 "both have the device" device_there
 old=$(fill a data/vol1) labels=$(originals)

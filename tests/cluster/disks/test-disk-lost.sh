@@ -43,9 +43,9 @@ SINGLE=/dev/vx/rdsk/data/single PAIR=/dev/vx/rdsk/pair/p1 LATE=/dev/vx/rdsk/late
 lab_start 3 --pacemaker --disks 15 --size 256
 story_need cluster
 check "disks are set up" on a sh -ec 'for d in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15; do vxdisk setup d$d; done'
-check "a disk group of nine disks" on a vxdg -s init "$GROUP" nconfig=all d1=d1 d2=d2 d3=d3 d4=d4 d5=d5 d6=d6 d7=d7 d8=d8 d9=d9
+check "a disk group of nine disks" on a vxdg -s init "$GROUP" nconfig=all d1=d1 d2=d2 d3=d3 d4=d4 d5=d5 d6=d6 d7=d7 d8=d8 d9=d9 newvolumes=shared
 check "... of two" on a vxdg -s init pair d10=d10 d11=d11
-check "... of four, with one copy" on a vxdg -s init late nconfig=1 d12=d12 d13=d13 d14=d14 d15=d15
+check "... of four, with one copy" on a vxdg -s init late nconfig=1 d12=d12 d13=d13 d14=d14 d15=d15 newvolumes=shared
 wait_for 20 "the group is enabled on all nodes" group_enabled
 check "a mirrored volume with two logs" on a vxassist -g "$GROUP" make vol1 200m layout=mirror nmirror=2 logtype=drl d1 d2 d3 d4
 check "a volume of one plex" on a vxassist -g "$GROUP" make single 10m d6

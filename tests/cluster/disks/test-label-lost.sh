@@ -24,7 +24,7 @@ wipe_and_forget() {	# wipe_and_forget KIB DISK: the nodes also lose their record
 lab_start 2 --disks 5 --size 48
 check "both nodes join" start_all
 check "two groups" on a sh -ec "vxdisk setup d1 d2 d3 d5 privlen=1m
-	vxdg -s init data m1=d1 m2=d2 m3=d3; vxassist -g data make vol1 4m layout=mirror logtype=drl init=active m1 m2
+	vxdg -s init data m1=d1 m2=d2 m3=d3 newvolumes=shared; vxassist -g data make vol1 4m layout=mirror logtype=drl init=active m1 m2
 	vxassist -g data make plain 2m m3; vxdg -s init solo s1=d5; vxassist -g solo make one 2m"
 wait_for 20 "both have the device" device_there
 wait_for 20 "a has the plain volumes" on a test -s /dev/vx/rdsk/data/plain -a -s /dev/vx/rdsk/solo/one

@@ -31,7 +31,7 @@ mirror_is_repaired() {
 
 lab_start 2 --pacemaker --disks 3 --size 64 --cache --no-autoboot
 story_need cluster
-check "a mirror without a log is made" on a sh -ec "vxdisk setup d1 d2 d3; vxdg -s init data d1=d1 d2=d2 d3=d3
+check "a mirror without a log is made" on a sh -ec "vxdisk setup d1 d2 d3; vxdg -s init data d1=d1 d2=d2 d3=d3 newvolumes=shared
 	vxassist -g data make vol1 4m layout=mirror,nolog d1 d2"
 
 echo "# an application flushes"

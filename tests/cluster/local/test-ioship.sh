@@ -21,7 +21,7 @@ for node in $NODES; do
 	check "$node starts" daemons_start "$node"
 	check "... and joins" on "$node" vxclustadm startnode
 done
-check "the volume is made" on a sh -ec "vxdisk setup d1 d2 d3; vxdg -s init $GROUP d1 d2 d3
+check "the volume is made" on a sh -ec "vxdisk setup d1 d2 d3; vxdg -s init $GROUP d1 d2 d3 newvolumes=shared
 	vxassist -g $GROUP make $VOLUME 200m layout=mirror d1 d2"
 wait_for 30 "all nodes have its device" device_there
 check "no port is open" not listens c

@@ -34,7 +34,7 @@ check "the disks are set up and exported" disks_set_up a1 b1 c1
 wait_for 10 "node a listens on the data link alone" output_has '^10.77.2.1:10810$' listeners a
 check "a group without fss refuses an exported disk" fails_with V-80-1-2152 a vxdg -s init "$GROUP" a1
 check "another node cannot end an export" fails_with V-80-1-2151 b vxdisk unexport a_a1
-check "the group is made" on a vxdg -s -o fss init "$GROUP" $(disk_pairs a a1 b1 c1)
+check "the group is made" on a vxdg -s -o fss init "$GROUP" $(disk_pairs a a1 b1 c1) newvolumes=shared
 check "a disk of the group stays exported" fails_with V-80-1-1281 a vxdisk unexport a1
 check "a volume is made on two hosts" on c vxassist -g "$GROUP" make "$VOLUME" 200m host:a host:b
 check_is "... with a mirror and a log on each" "a1 a1 b1 b1" "$(disks_of_volume | sort | xargs)"

@@ -67,7 +67,7 @@ story_need cluster
 check "a forgotten export is named" output_has 'export it there first .vxdisk export b1.' \
 	on a sh -c "vxdisk setup a1 && vxdisk export a1 && ! vxdg -s -o fss init $GROUP a1 b1=b_b1 2>&1"
 check "the other disks are exported" disks_set_up b1 c1
-check "the group is made" on a vxdg -s -o fss init "$GROUP" $(disk_pairs a a1 b1 c1)
+check "the group is made" on a vxdg -s -o fss init "$GROUP" $(disk_pairs a a1 b1 c1) newvolumes=shared
 check "two volumes are made" on a sh -ec "vxassist -g $GROUP make $VOLUME 200m host:a host:b; vxassist -g $GROUP make marks 4m host:a host:b"
 wait_for 30 "all nodes have the devices" device_there
 wait_for 60 "the volumes are redundant" on a vxstatus -q

@@ -56,7 +56,7 @@ check "two hosts export a disk" disks_set_up a1 b1
 check "the third node exports a small file" on c sh -ec "truncate -s 33m /var/lib/third; echo 'disks = /var/lib/third' >>/etc/vxha/vxha.conf
 	vxdctl enable; vxdisk setup third; vxdisk export third"
 wait_for 10 "the others see it" output_has c_third on a vxdisk list
-check "the group is made" on a vxdg -s -o fss init "$GROUP" $(disk_pairs a a1 b1) third=c_third
+check "the group is made" on a vxdg -s -o fss init "$GROUP" $(disk_pairs a a1 b1) third=c_third newvolumes=shared
 check "the file gets no data" on a vxedit -g "$GROUP" set reserve=on third
 check "a mirrored volume is made" on a vxassist -g "$GROUP" make "$VOLUME" 200m
 wait_for 30 "all nodes have its device" device_there

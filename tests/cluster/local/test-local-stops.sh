@@ -29,7 +29,7 @@ pacemaker_stop() {
 lab_start 3 --pacemaker --local-disks 1 --array
 story_need cluster
 check "the disks are set up and exported" disks_set_up a1 b1 c1
-check "the group is made" on a vxdg -s -o fss init "$GROUP" $(disk_pairs a a1 b1 c1)
+check "the group is made" on a vxdg -s -o fss init "$GROUP" $(disk_pairs a a1 b1 c1) newvolumes=shared
 check "a volume is made on two hosts" on c vxassist -g "$GROUP" make "$VOLUME" 200m host:a host:b init=active
 check "... and one on b alone" on c vxassist -g "$GROUP" make solo 4m layout=nomirror host:b
 wait_for 30 "all nodes have the device" device_there

@@ -78,8 +78,8 @@ echo "# one node"
 check "the shipped example is loaded" load_example pcs local-disks
 wait_for 150 "node a is the master" role_is a MASTER
 check "it exports its disks" disks_set_up a1 a2
-wait_for 30 "a group is made of them" on a vxdg -s -o fss init data a1 a2
-check "... and another of shared disks" on a sh -ec 'vxdisk setup d1 d2; vxdg -s init san d1 d2'
+wait_for 30 "a group is made of them" on a vxdg -s -o fss init data a1 a2 newvolumes=shared
+check "... and another of shared disks" on a sh -ec 'vxdisk setup d1 d2; vxdg -s init san d1 d2 newvolumes=shared'
 check "each gets a mirrored volume" on a sh -ec 'vxassist -g data make vol1 8m layout=mirror logtype=drl mirror=disk
 	vxassist -g san make vol1 8m layout=mirror logtype=drl'
 for group in data san; do

@@ -126,7 +126,9 @@ check "old and new nodes print the same configuration" same_config
 check "an old node sees no damaged disk" output_has '^ *6$' on "$last" sh -c 'vxdisk scandisks; vxdisk list | grep -c "^d[1-6] .*online shared$"'
 upgrade "$last"
 
+mounted=$(mount_id "$last")
 protocol_raise "$second"
+sharing_check "$last" "$mounted"
 for node in $NODES; do
 	wait_for 60 "each label has got the identity of its disk, seen from $node" disks_have_udid "$node" d{1..6}
 done

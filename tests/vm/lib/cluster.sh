@@ -180,7 +180,7 @@ manage_group() {
 	add_clone vxclust "vxdg-$1" ocf:vxha:vxdg "diskgroup=$1" activation=sw && retry 600 runs_everywhere "vxdg-$1"
 }
 
-# make_group GROUP LUN...: LUN N becomes the disk dN.
+# make_group GROUP LUN...: LUN N becomes the disk dN. Its volumes are shared, unless they get exclusive=on.
 make_group() {
 	local group=$1 number paths='' disks=''
 	shift
@@ -188,7 +188,7 @@ make_group() {
 	for number; do
 		paths+=" $(lun "$number")" disks+=" d$number=$(lun "$number")"
 	done
-	on_first "vxdisk setup $paths; vxdg -s init $group $disks" && manage_group "$group"
+	on_first "vxdisk setup $paths; vxdg -s init $group $disks newvolumes=shared" && manage_group "$group"
 }
 
 # make_volume GROUP VOLUME SIZE [ATTRIBUTE...]: two mirrors and a log. It returns when the mirrors are in sync.
