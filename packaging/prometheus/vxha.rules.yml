@@ -27,7 +27,7 @@ groups:
         expr: vxha_cluster_quorate == 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has no quorum, so I/O to shared volumes waits."
+          summary: "{{ $labels.instance }} has no quorum, so I/O in shared groups waits."
           description: "Start the missing nodes, or repair the network."
 
       - alert: VxhaFrozen

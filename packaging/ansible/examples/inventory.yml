@@ -28,3 +28,5 @@ vxha:
           d3: wwn-0x60000000000000000e00000000010003
     vxha_volumes:
       - {group: data, name: db, size: 10g, mirrors: 2, fstype: xfs, mount: /srv/db}
+      # All nodes can use this one at once, as a guest that migrates needs.
+      - {group: data, name: guest, size: 20g, mirrors: 2, exclusive: false}

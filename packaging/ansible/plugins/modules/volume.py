@@ -53,7 +53,9 @@ options:
     type: dict
     default: {}
   exclusive:
-    description: Whether only one node at a time may open it.
+    description:
+      - Whether only one node at a time may use it. C(false) declares it shared, as GFS2 or a guest that migrates needs.
+      - Without this option a new volume is exclusive, unless its group has C(newvolumes=shared), and an existing one stays as it is.
     type: bool
   fstype:
     description: The file system of a new volume. It is resized with the volume.
@@ -83,8 +85,14 @@ EXAMPLES = """
     group: data
     name: db
     size: 10g
-    exclusive: true
     fstype: xfs
+
+- name: Make a volume that all nodes use at once
+  vxha.cluster.volume:
+    group: data
+    name: guest
+    size: 20g
+    exclusive: false
 """
 
 RETURN = """
@@ -257,7 +265,10 @@ class Volume:
         return record
 
     def set_exclusive(self) -> None:
-        if self.record()["exclusive"] != self.wanted["exclusive"]:
+        """A volume of release 0.6.0 may be neither exclusive nor declared shared. That release itself lacks the second key."""
+        record = self.record()
+        is_shared = not record["exclusive"] and record.get("declared_shared", True)
+        if not (record["exclusive"] if self.wanted["exclusive"] else is_shared):
             self.change("vxvol", "set", f"exclusive={'on' if self.wanted['exclusive'] else 'off'}", self.name)
 
     def declare(self) -> None:

@@ -43,7 +43,7 @@ argument_specs:
           mirrors: {description: The number of copies., type: int}
           disks: {description: The disks on which new space may lie., type: list, elements: str}
           attributes: {description: Further attributes of vxassist make., type: dict}
-          exclusive: {description: Whether only one node at a time may open it., type: bool}
+          exclusive: {description: Whether only one node at a time may use it. False declares it shared., type: bool}
           fstype: {description: Its file system., type: str, choices: [ext4, xfs]}
           shrink: {description: Whether it may lose space and mirrors., type: bool}
           mount: {description: Where Pacemaker mounts it on one node., type: str}
