@@ -62,7 +62,7 @@ do_prepare() {
 	! is_local || places=(host:node2 host:node3)
 	do_wait_healthy
 	vxprint -g data drill >/dev/null 2>&1 ||
-		vxassist -g data make drill 32m layout=mirror nmirror=2 logtype=drl "${places[@]}"
+		vxassist -g data make drill 32m layout=mirror nmirror=2 logtype=drl exclusive=off "${places[@]}"
 	wait_for 200 "the volume drill to be in sync" mirrors_in_sync
 }
 
