@@ -70,6 +70,28 @@ lose() {	# lose NODE BUILD: it comes back with that program
 	stampers_write $NODES
 }
 
+# V238: the protocol was raised while Pacemaker has the file system mounted on that node, and all nodes write the raw volumes.
+sharing_check() {	# sharing_check NODE MOUNT_ID
+	local other
+
+	other=$(others_of "$1" | xargs | cut -d' ' -f1)
+	wait_for 60 "the volume with the file system has become exclusive" output_has '^on$' on "$other" vxprint -g data -F %exclusive files
+	check "... with a line in the audit" output_has 'makeexclusive.*files' on "$other" vxdctl audit
+	check_is "... and without a restart" "$2" "$(mount_id "$1")"
+	check "... so another node cannot mount it" not on "$other" mount /dev/vx/blk/data/files /mnt
+	check "vxdctl check lists the raw volumes" output_has 'volumes.sharing.*vol1' on "$other" sh -c 'vxdctl check --json | jq -c ".findings[]"; true'
+	stampers_write $NODES
+	mount_moves "$other"
+	# Remedy: volumes.sharing: Run
+	check "one of them is declared shared" on "$other" vxvol -g data set exclusive=off vol1
+	check "... and is not listed any more" not output_has 'volumes.sharing.*vol1' on "$other" sh -c 'vxdctl check --json | jq -c ".findings[]"; true'
+}
+
+# Prints when Pacemaker has last started the file system, and the kernel's id of its mount.
+mount_id() {
+	on "$1" sh -c "cibadmin -Q --xpath \"//lrm_rsc_op[@id='files_last_0'][@on_node='$1']\" | grep -o 'call-id=[^ ]*'; findmnt -no ID /mnt"
+}
+
 restart_all() {
 	local node
 

@@ -55,7 +55,8 @@ options:
   exclusive:
     description:
       - Whether only one node at a time may use it. C(false) declares it shared, as GFS2 or a guest that migrates needs.
-      - Without this option a new volume is exclusive, unless its group has C(newvolumes=shared), and an existing one stays as it is.
+      - Without this option a new volume is exclusive, unless its group has C(newvolumes=shared).
+        An existing one stays as it is.
     type: bool
   fstype:
     description: The file system of a new volume. It is resized with the volume.
