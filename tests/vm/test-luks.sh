@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # crm-examples/luks with its growth, a snapshot and a failover; and GFS2 on a LUKS volume that both nodes have open.
+# LUKS and LVM on a volume with the default settings keep the other node out.
 #
 #	n1 or n2 -- XFS -- dm-crypt -- data/vault --+-- LUNs 1 and 2
 #	n1, n2 ---- GFS2 - dm-crypt -- data/shared -+
@@ -20,6 +21,16 @@ mounter() {
 		! on "$node" mountpoint -q /srv/vault || { echo "$node" && return; }
 	done
 	return 1
+}
+
+# keeps_out NODE VOLUME: that node can neither read nor overwrite the volume.
+keeps_out() {
+	local command
+
+	for command in 'head -c 4k $v' 'dd if=/dev/zero of=$v bs=4k count=1 conv=notrunc' \
+		'dd if=/dev/zero of=${v/dsk/rdsk} bs=4k count=1 conv=notrunc' 'mkfs.ext4 -qF $v'; do
+		! on "$1" "v=$DSK/$2; $command >/dev/null" || ! echo "$command has succeeded" || return 1
+	done
 }
 
 has_files() {	# has_files NAME COUNT
@@ -43,8 +54,21 @@ check "the power switch is the fence device" add_power_fencing
 check "all nodes join" start_vxha
 check "a shared group is made" make_group data 1 2
 
+check "... with the default for new volumes" on n1 vxdg -g data set newvolumes=exclusive
+
+echo "# LVM"
+check "a volume is made" make_volume data pv 32m
+check "n1 activates a logical volume on it, and writes a text" on n1 "vgcreate one $DSK/pv; lvcreate -y -n lv -L 8m one
+	yes LVM | head -c 4k | dd of=/dev/one/lv conv=fsync"
+wait_for 60 "the device of n2 becomes read-only" output_has 1 on n2 blockdev --getro $DSK/pv
+check "n2 is kept out, although no program has the volume open" keeps_out n2 pv
+check "... and cannot activate the logical volume" not on n2 vgchange -ay one
+check "n1 deactivates it" on n1 'udevadm settle; vgchange -an one; udevadm settle'
+wait_for 120 "n2 activates it, and has the text" on n2 'vgchange -ay one; head -c 3 /dev/one/lv | grep LVM'
+check "n2 deactivates it" on n2 'udevadm settle; vgchange -an one'
+
 echo "# the example"
-check "an exclusive volume is made" make_volume data vault 336m exclusive=on
+check "a volume is made" make_volume data vault 336m
 check "it gets LUKS and XFS" on n1 "$FORMAT $DSK/vault; cryptsetup open --key-file $KEY $DSK/vault vault
 	mkfs.xfs -q /dev/mapper/vault; udevadm settle; cryptsetup close vault; udevadm settle"
 check "crm-examples/luks is loaded" load_example luks "DG=data VOLUME=vault KEY_FILE=$KEY DIRECTORY=/srv/vault"
@@ -52,6 +76,7 @@ wait_for 600 "Pacemaker mounts it" mounter
 first=$(mounter)
 check "it gets a text" on "$first" 'yes TOP-SECRET | head -c 1M >/srv/vault/text; sync -f /srv/vault'
 check "... which is not on the LUNs" not grep -c TOP-SECRET "$(lun_file 1)" "$(lun_file 2)"
+check "the other node is kept out" keeps_out "$([ "$first" = n1 ] && echo n2 || echo n1)" vault
 check "it grows in use" on "$first" "vxassist -g data growby vault 64m; udevadm settle; cryptsetup resize --key-file $KEY vault
 	xfs_growfs /srv/vault; test \$(df -m --output=size /srv/vault | tail -n 1) -gt 300"
 check "a snapshot is taken while the file system is frozen" on "$first" 'echo late >/srv/vault/late
@@ -63,7 +88,7 @@ check "it opens with the same key, and has the files" on "$first" "cryptsetup op
 wait_for 60 "it is removed" on "$first" vxedit -g data -rf rm snap
 
 echo "# GFS2"
-check "a shared volume is made" make_volume data shared 144m
+check "a shared volume is made" make_volume data shared 144m exclusive=off
 check "DLM is added" eval "on_all 'cd /usr/lib/x86_64-linux-gnu; [ -e libstonithd.so.26 ] || ln -s libstonithd.so.56 libstonithd.so.26' &&
 	add_clone - dlm ocf:pacemaker:controld && retry 600 runs_everywhere dlm"
 check "the volume gets LUKS" on n1 "$FORMAT $DSK/shared"

@@ -72,7 +72,8 @@ check "a user who is not root passes fio's verification" as nobody n2 fio --name
 check "another user cannot read that volume" not as postgres n2 dd if=/dev/vx/dsk/data/own of=/dev/null count=1
 
 # V230 to V234
-check "a plain volume gets ext4 on n1" on n1 "vxassist -g data make plain 16m && mkfs.ext4 -q $PLAIN && mount $PLAIN /mnt"
+check "a plain volume gets ext4 on n1" on n1 "vxdg -g data set newvolumes=exclusive && vxassist -g data make plain 16m &&
+	mkfs.ext4 -q $PLAIN && mount $PLAIN /mnt"
 wait_for 60 "the device of n2 becomes read-only" output_has 1 on n2 blockdev --getro $PLAIN
 check "... so cp fails there" not on n2 cp /etc/passwd $PLAIN
 check "... and so does a mount" not on n2 mount $PLAIN /mnt
