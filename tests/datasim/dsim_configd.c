@@ -87,7 +87,7 @@ void configd_init(void)
 	detach_init();
 	c.s = sample_create(DSIM_DISKS_MAX);
 	sample_do(c.s, "vxdg -s init data d0=dev0 d1=dev1 d2=dev2 d3=dev3 d4=dev4");
-	sample_do(c.s, "vxdg -g data set newvolumes=shared");
+	c.s->config->dg->shares_new_volumes = true;
 	if (dsim_chance(30)) {
 		sample_do(c.s, "vxdg -g data set diskdetpolicy=local");
 	}

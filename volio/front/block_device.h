@@ -28,6 +28,7 @@ struct block_use {
 	struct user user;     /* that the last search has found */
 	size_t subject;	      /* its place in the running search, from 1 */
 	bool is_stirred;      /* It has had I/O or an event since the last search. */
+	bool was_claimed;     /* by a hidden user, and the mount table has not changed since */
 	uint64_t used_ms;     /* when that I/O was noticed */
 	uint64_t reported_ms; /* its last open, close or unmount */
 	uint64_t due_ms, counts_ms;

@@ -129,11 +129,17 @@ static void device_take(struct block_device *device, const struct subject *subje
 		use->counts_ms = clock_ms() + HOLDER_OPEN_MS;
 	}
 	use->user = *user;
+	use->was_claimed &= user->who[0] != '\0';
 	use->due_ms = user->pid != 0 ? 0 : use->due_ms;
 	if (user->who[0] == '\0' || !block_lease_is_held(volume)) {
 		if ((has_looked || has_unmounted) && !block_lease_is_asking(volume)) {
 			holder_set_found(volume, "");
 		}
+	} else if (strcmp(user->who, BLOCK_USER_HIDDEN) == 0 && !volume->holder.is_found &&
+		   !use->was_claimed) {
+		/* A mount or an unmount under way has claimed it too, so a second probe decides. */
+		use->was_claimed = use->is_stirred = true;
+		use->used_ms = clock_ms();
 	} else if (user->pid == 0 || volume->holder.is_found || clock_ms() >= use->counts_ms) {
 		holder_set_found(volume, user->who);
 	} else { /* A process counts once it has had the device for HOLDER_OPEN_MS. */
@@ -192,11 +198,7 @@ static enum users_depth device_depth(struct block_device *device)
 		use->is_stirred = true;
 		use->used_ms = clock_ms();
 	}
-	/* A probe would take the unmount of a mount that no search has met for a hidden user. */
-	if (device->front->search.needs_mounts && use->used_ms > use->reported_ms + PAUSE_MS &&
-	    !volume->holder.is_found) {
-		use->due_ms = MAX(use->due_ms, clock_ms() + TICK_MS);
-	}
+	use->was_claimed &= !device->front->search.needs_mounts && block_lease_is_held(volume);
 
 	const bool may_have_user =
 		volume->holder.is_found || (use->is_stirred && block_lease_is_held(volume));
