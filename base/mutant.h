@@ -591,6 +591,7 @@
 	X(V236_KEEP, "the node that uses a volume has its lease when it becomes exclusive") \
 	X(V237_FALLBACK, "a mount that has found the device read-only fails") \
 	X(V238_PROTOCOL, "no volume is examined while a node of an earlier release may be away") \
+	X(V238_MOUNT, "a writable mount makes a volume of an earlier release exclusive, at any protocol") \
 	X(V238_ONCE, "a volume that several nodes were reading stays shared when they have stopped") \
 	X(V101_KEEP, "the cached writes of a container reach the volume") \
 	X(V101_DIRTY, "no other node gets a volume for which this one has cached writes") \

@@ -8,6 +8,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "base/proto.h"
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
 #include "volio/volume/volume.h"
@@ -194,6 +195,23 @@ static void block_look(void *front, const Vx__IodQuery *, struct gather *gather)
 	}
 }
 
+static void block_list_mounts(void *front, Vx__IodReport *report, struct gather *)
+{
+	for (const struct device *device = LIST_FIRST(&devices); device != nullptr;
+	     device = LIST_NEXT(device, link)) {
+		if (device->vxiod->alive && device->volume->group->iod == front &&
+		    (device->is_listed || device->has_reader)) {
+			Vx__VolumeMount *mount = PROTO_NEW(vx__volume_mount, Vx__VolumeMount);
+
+			proto_string_set(&mount->dgid, device->volume->group->dgid);
+			proto_string_set(&mount->type, "xfs");
+			mount->vol_rid = device->volume->conf->rid;
+			mount->read_only = !device->is_listed;
+			PROTO_ADD(report->mount, report->n_mount, mount);
+		}
+	}
+}
+
 static void block_on_searched(void *gather)
 {
 	gather_end(gather, 0, "");
@@ -247,6 +265,7 @@ const struct front_ops front_sim_block = { .name = "block",
 					   .look = block_look,
 					   .find_user = block_find_user,
 					   .find_mounts = block_find_mounts,
+					   .list_mounts = block_list_mounts,
 					   .follow_holder = block_follow,
 					   .is_changing = block_is_changing,
 					   .cache = block_cache,

@@ -145,4 +145,5 @@ void background_after_scan(struct configd *configd)
 void background_on_tick(struct configd *configd)
 {
 	background_run(configd, 1U << PACE_TICK);
+	undeclared_watch_mounts(configd);
 }

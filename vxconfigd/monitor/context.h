@@ -37,6 +37,8 @@ struct monitor_context {
 	/* undeclared.c */
 	bool is_examining;
 	struct loop_timer examination_timer;
+	uint64_t mounts_again_ms; /* The mounts are not listed before then. */
+	size_t mounts_turn;
 
 	/* outage.c */
 	uint64_t outage_next_ms; /* the nodes are not asked for their disks before then (V55) */

@@ -293,6 +293,15 @@ static bool txn_check_is_cut(const struct group *group, const Vx__Vol *before)
 	       (before != NULL && !before->exclusive && config_vol_rid(group->pending.after, before->rid)->exclusive);
 }
 
+/* A master of release 0.6.0 does not count the users. There only the node that has asked may be one. */
+static bool txn_check_may_be_user(const struct group *group)
+{
+	const Vx__Author *author = group->pending.propose->author;
+
+	return protocol_has(group->configd->cluster.view->protocol, FEATURE_SOLE_USER) ||
+	       (author != NULL && strcmp(author->node, group->configd->cluster.node) == 0);
+}
+
 /* V236: returns true if this node may keep that use of a volume, provided that no other node has one. */
 static bool txn_check_keeps(struct group *group, const Vx__OpenBy *open, const char *pid)
 {
@@ -301,7 +310,7 @@ static bool txn_check_keeps(struct group *group, const Vx__OpenBy *open, const c
 	char refusal[VX_REASON_MAX];
 
 	if (vol == NULL || txn_check_is_lost(group, vol) || strcmp(open->how, "overdue") == 0 ||
-	    !protocol_has(group->configd->cluster.view->protocol, FEATURE_SOLE_USER)) {
+	    !txn_check_may_be_user(group)) {
 		return false;
 	}
 	if (pending->kept_count == 0) {

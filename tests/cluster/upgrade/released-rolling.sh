@@ -70,6 +70,16 @@ lose() {	# lose NODE BUILD: it comes back with that program
 	stampers_write $NODES
 }
 
+# V238: an upgraded node has the file system mounted, and the master runs the released program.
+mount_is_protected() {	# mount_is_protected NODE OLD_NODE
+	local mounted
+
+	mounted=$(mount_id "$1")
+	wait_for 60 "the mounted volume has become exclusive" output_has '^on$' on "$2" vxprint -g data -F %exclusive files
+	check_is "... without a restart" "$mounted" "$(mount_id "$1")"
+	check "... so an old node cannot mount it" not on "$2" mount /dev/vx/blk/data/files /mnt
+}
+
 # V238: the protocol was raised while Pacemaker has the file system mounted on that node, and all nodes write the raw volumes.
 sharing_check() {	# sharing_check NODE MOUNT_ID
 	local other
@@ -135,6 +145,7 @@ layout=$(layout_print a)
 last=$(master_node)
 read -r first second <<<"$(others_of "$last" | xargs)"
 upgrade "$first"
+mount_is_protected "$first" "$last"
 protocol_stays "$first"
 echo "# two old nodes lose the new one"
 lose "$first" "$NEW_BUILD"
