@@ -16,11 +16,11 @@
 RELEASE_COMMIT=992606f0 DSK=/dev/vx/dsk/data
 
 build_release() {
-	local copy=$TREE/build/deb/.release-$RELEASE_COMMIT
+	local copy=$TREE/build/deb/.release-$RELEASE_COMMIT suite=${VM_SUITE:-bookworm}
 
-	OLD_DEBS=$copy/build/deb/$SUITE
+	OLD_DEBS=$copy/build/deb/$suite
 	[ -d "$copy" ] || { git clone -q --shared "$TREE" "$copy" && git -C "$copy" checkout -q "$RELEASE_COMMIT"; } || return
-	[ -d "$OLD_DEBS" ] || make -C "$copy" deb "SUITE=$SUITE"
+	[ -d "$OLD_DEBS" ] || make -C "$copy" deb "SUITE=$suite"
 }
 
 add_mount() {

@@ -3,41 +3,49 @@
 #include "volio/front/block_users.h"
 
 #include <errno.h>
+#include <stdatomic.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "base/limits.h"
+#include "base/proto.h"
 
-/* A device that is gone has no user. Any other failure counts as one, which is the safe side. */
-static bool probe_finds_user(struct loop_helper *helper, const char *anchor)
-{
-	struct loopdev node = { 0 };
-	char reason[VX_REASON_MAX];
-
-	snprintf(node.path, sizeof(node.path), "%s", anchor);
-
-	int rc = loop_helper_ask(helper, LOOP_PROBE_CLAIM, &node, reason);
-
-	return rc != 0 && rc != -ENOENT && rc != -ENXIO && rc != -ENODEV;
-}
-
-void block_users_probe(struct user *user, char (*anchor)[BLOCK_PATH_MAX], size_t count)
-{
-	struct loop_helper helper = { 0 };
-
-	for (size_t i = 0; i < count; i++) {
-		if (user[i].who[0] == '\0' && anchor[i][0] != '\0' &&
-		    probe_finds_user(&helper, anchor[i])) {
-			snprintf(user[i].who, sizeof(user[i].who), BLOCK_USER_HIDDEN);
-		}
-	}
-	loop_helper_end(&helper);
-}
+/* The start of a helper takes longer than most calls, and the move of a volume makes six. */
+static struct loop_helper *_Atomic idle_helper;
 
 int block_users_call(const char *anchor, enum loop_verb verb)
 {
+	struct loop_helper *helper =
+		atomic_exchange(&idle_helper, nullptr) ?: record_alloc(1, sizeof(*helper));
 	struct loopdev node = { 0 };
 	char reason[VX_REASON_MAX];
 
 	snprintf(node.path, sizeof(node.path), "%s", anchor);
-	return loop_helper_call(verb, &node, reason);
+
+	const bool was_idle = helper->pid != 0;
+	int error = loop_helper_ask(helper, verb, &node, reason);
+
+	if (was_idle && helper->pid == 0) { /* It may have been killed long ago. */
+		error = loop_helper_ask(helper, verb, &node, reason);
+	}
+	helper = atomic_exchange(&idle_helper, helper);
+	if (helper != nullptr) {
+		loop_helper_end(helper);
+		free(helper);
+	}
+	return error;
+}
+
+/* A device that is gone has no user. Any other failure counts as one, which is the safe side. */
+void block_users_probe(struct user *user, char (*anchor)[BLOCK_PATH_MAX], size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		const int error = user[i].who[0] == '\0' && anchor[i][0] != '\0'
+					  ? block_users_call(anchor[i], LOOP_PROBE_CLAIM)
+					  : 0;
+
+		if (error != 0 && error != -ENOENT && error != -ENXIO && error != -ENODEV) {
+			snprintf(user[i].who, sizeof(user[i].who), BLOCK_USER_HIDDEN);
+		}
+	}
 }
