@@ -38,6 +38,7 @@ struct iodisk_remote {
 static inline void disk_submit(struct ring *ring, struct ring_op *op, const struct iodisk *disk,
 			       int fd, struct disk_transfer transfer)
 {
+	op->blocks = disk->blocks;
 	if (fd == IODISK_REMOTE_FD) {
 		disk->remote->submit(disk->remote, ring, op, &transfer);
 	} else if (transfer.kind == TRANSFER_READ) {

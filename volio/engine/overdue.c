@@ -215,7 +215,7 @@ struct watched overdue_watch(struct vio *vio, struct ring_op *op, struct iodisk 
 	}
 	LIST_REMOVE(watch, link);
 	*watch = (struct watch){
-		.op = { .done = watch_on_done, .blocks = disk->blocks, .expires_ms = op->expires_ms },
+		.op = { .done = watch_on_done, .expires_ms = op->expires_ms },
 		.own = op,
 		.vio = vio,
 		.disk = disk,

@@ -248,7 +248,7 @@ struct session *session_start(const struct session_spec *spec)
 	STAILQ_INIT(&session->replied);
 	for (size_t i = 0; i < spec->depth; i++) {
 		session->slot[i] = (struct slot){
-			.op = { .done = slot_on_done, .blocks = spec->disk->blocks },
+			.op = { .done = slot_on_done },
 			.session = session,
 			.buffer = buffers + i * REMOTE_TRANSFER_BYTES,
 		};
