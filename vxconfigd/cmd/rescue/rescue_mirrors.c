@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/format/cow_size.h"
+#include "base/model/backup_tags.h"
 #include "base/model/volume.h"
 #include "base/text.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -71,6 +72,9 @@ static const char *volume_obstacle(const Vx__Vol *vol)
 			       : "it is a snapshot that is not filled yet, so some of its data "
 				 "lies "
 				 "only in its origin";
+	}
+	if (volume_awaits_image(vol)) {
+		return "a restore by vxbackup has not ended, so it has only a part of that backup";
 	}
 	if (vol->store != NULL) {
 		return "it holds the tables and old data of snapshots";
