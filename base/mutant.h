@@ -446,6 +446,7 @@
 	X(V137_WRITTEN, "the end of a fill keeps the record of an application's writes") \
 	X(V138_GUARD, "a command that takes away what a link depends on is refused") \
 	X(V141_LINKS, "a volume depends on the source and the store of its link") \
+	X(V146_RUNNING, "the forced import of a group that the members still run keeps its snapshots and maps") \
 	X(V146_MAJORITY, "a forced import keeps the links only if it has read a majority of the copies") \
 	X(V93_FORCE, "-f does not overwrite or remove the last accessible copy") \
 	X(V143_COPY, "a cache grows while one of its plexes is being attached or moved") \
@@ -531,6 +532,7 @@
 	X(V132_FLUSH, "the copies are flushed before the table names them") \
 	X(V132_DURABLE, "the table passes the caches of the disks") \
 	X(V131_DISCARD, "a discard copies no old data") \
+	X(V136_REFUSED, "a snapshot is not given up while no growth of its cache can commit") \
 	X(V136_LOCAL, "the tries of a copy outlast the time in which a node fails its writes untried") \
 	X(T26_COPIES, "the master adds no configuration copy during a move between groups") \
 	X(V139_LAYERS, "a snapshot of a layered volume covers the parts that wait in its subvolumes") \

@@ -8,7 +8,9 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
@@ -61,7 +63,7 @@ static void on_reached(void *ctx, const Vx__IodReached *event)
 	internal_for_record(group, INTERNAL_REACHED, vol->rid, vol->name, operand, count);
 }
 
-static void on_instant(void *ctx, const Vx__IodInstant *event)
+static void instant_submit(struct configd *configd, const Vx__IodInstant *event, internal_answered *answered, void *ctx)
 {
 	static const char *const what[] = {
 		[VX__INSTANT_NEED__INSTANT_FORMATTED] = "formatted", [VX__INSTANT_NEED__INSTANT_GROW] = "nearly full",
@@ -69,14 +71,49 @@ static void on_instant(void *ctx, const Vx__IodInstant *event)
 		[VX__INSTANT_NEED__INSTANT_FAILED] = "a copy failed", [VX__INSTANT_NEED__INSTANT_FILLED] = "filled",
 	};
 	char subject[2 * VX_NAME_MAX];
-	const struct group *group = group_find_on_node(ctx, event->dgid);
+	const struct group *group = group_find_on_node(configd, event->dgid);
 	const Vx__Vol *vol = group != NULL && group->config != NULL ? config_vol_rid(group->config, event->vol_rid) : NULL;
 	const uint64_t operand[] = { event->need, event->first, event->last, event->source_rid };
 
 	if (vol != NULL && (size_t)event->need < VX_COUNT_OF(what)) {
 		snprintf(subject, sizeof(subject), "%s (%s)", vol->name, what[event->need]);
-		internal_for_record(group, INTERNAL_INSTANT, vol->rid, subject, operand, VX_COUNT_OF(operand));
+		internal_submit_record(group, INTERNAL_INSTANT, vol->rid, subject, operand, VX_COUNT_OF(operand), NULL, answered, ctx);
+	} else if (answered != NULL) {
+		answered(ctx, &(Vx__Reply)VX__REPLY__INIT);
 	}
+}
+
+struct overflow {
+	struct configd *configd;
+	Vx__IodInstant *event;
+};
+
+/* V136: a time-out or a lost node has not refused the growth. It would hold up the invalidation just as long. */
+static void overflow_on_growth(void *ctx, const Vx__Reply *reply)
+{
+	struct overflow *overflow = ctx;
+
+	if (reply->n_message > 0 && reply->message[reply->n_message - 1]->number == MSG_NODE_REFUSED &&
+	    reply->exit_code != vx_exit_code(-VX_E_TIMEOUT)) {
+		instant_submit(overflow->configd, overflow->event, NULL, NULL);
+	}
+	proto_free(overflow->event);
+	free(overflow);
+}
+
+static void on_instant(void *ctx, const Vx__IodInstant *event)
+{
+	if (event->need != VX__INSTANT_NEED__INSTANT_OVERFLOW || LIFE_MUTANT(V136_REFUSED)) {
+		instant_submit(ctx, event, NULL, NULL);
+		return;
+	}
+
+	struct overflow *overflow = record_alloc(1, sizeof(*overflow));
+	Vx__IodInstant full = *event;
+
+	*overflow = (struct overflow){ ctx, proto_clone(event) };
+	full.need = VX__INSTANT_NEED__INSTANT_FULL;
+	instant_submit(ctx, &full, overflow_on_growth, overflow);
 }
 
 /* It may be one block, or all disks of a group that nobody changes: then the master finds that most copies are gone. */

@@ -266,9 +266,13 @@ void takeover_store(struct takeover_group *item)
 		item->equal = false; /* a log may have gone, with what it knew */
 	}
 	item->equal = item->equal && equal_counts(item->config, disk_is_seen, configd->disks);
-	new_space_carry(item->config, view->epoch, !item->forced);
-	maps_carry(item->config, view->epoch, !item->forced);
-	since_carry(item->config, view->epoch, item->forced);
+
+	/* V146: members that still run the group know that no newer configuration was lost. */
+	const bool is_newest = !item->forced || (item->runs && item->decision.base == TAKEOVER_RUNNING && !LIFE_MUTANT(V146_RUNNING));
+
+	new_space_carry(item->config, view->epoch, is_newest);
+	maps_carry(item->config, view->epoch, is_newest);
+	since_carry(item->config, view->epoch, !is_newest);
 	if (takeover_by_sight(item)) {
 		copies_place_drop(item->config, disk_is_writable, configd->disks);
 	}

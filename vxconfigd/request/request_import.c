@@ -461,7 +461,7 @@ void request_import_refuse(struct request *req, const struct group *group)
 	snprintf(reason, sizeof(reason), "it is disabled: %s%s", group->reason,
 		 disk_of_group(req->configd->disks, group->dgid) != NULL && strstr(group->reason, "selectcp") == NULL ?
 			 " (-f imports it with the configuration copies and disks that are accessible, gives up any writes that only "
-			 "the others have, and invalidates its instant snapshots)" : "");
+			 "the others have, and invalidates its instant snapshots unless the nodes still run it)" : "");
 	message_add(req->reply, req->request->tool, MSG_IMPORT_FAILED, group->name, reason);
 }
 
