@@ -614,6 +614,8 @@
 	X(V212_WINDOW, "no resync copies from such a plex") \
 	X(V213_REPORT, "no plex is detached for a connection of an earlier view") \
 	X(V213_RETRY, "what has failed for such a connection runs again in the next view") \
+	X(V58_HEARTBEAT, "a disk that has lost a heartbeat is a failed disk") \
+	X(D25_HEARTBEAT, "a disk that shows less than another lists for it is stale at a start") \
 	X(V58_WATCH, "a disk that fails and returns while the view is closed is detached") \
 	X(R40_PAUSE, "a node that wakes from a pause starts no write") \
 	X(R40_CLOSED, "such a node gets no new lease in a closed view") \

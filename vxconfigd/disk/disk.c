@@ -223,6 +223,27 @@ const struct heartbeat_peers *disk_heartbeat_peers_of(void *ctx, const char *dis
 	return disk != NULL && disk->heartbeat.series != 0 ? &disk->heartbeat_peers : NULL;
 }
 
+struct heartbeat disk_heartbeat_listed(const struct disk_set *set, const struct disk *disk, uint64_t dm_rid)
+{
+	struct heartbeat latest = disk->heartbeat;
+
+	for (size_t i = 0; i < disk_count(set); i++) {
+		const struct disk *other = disk_at(set, i);
+		const struct heartbeat_peers *peers = &other->heartbeat_peers;
+
+		if (other->error != 0 || other->duplicate || other->heartbeat.series == 0 ||
+		    strcmp(other->label.dgid, disk->label.dgid) != 0) {
+			continue;
+		}
+		for (size_t k = 0; k < peers->count; k++) {
+			if (peers->peer[k].dm_rid == dm_rid && heartbeat_is_behind(latest, peers->peer[k].beat)) {
+				latest = peers->peer[k].beat;
+			}
+		}
+	}
+	return latest;
+}
+
 struct heartbeat disk_heartbeat_of(void *ctx, const char *diskid)
 {
 	const struct disk *disk = disk_by_id(ctx, diskid);

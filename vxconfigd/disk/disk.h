@@ -119,6 +119,8 @@ const struct disk_stamp *disk_stamp_of(void *ctx, const char *diskid);
 struct heartbeat disk_heartbeat_of(void *ctx, const char *diskid);
 /* The same for the list beside it, or NULL. */
 const struct heartbeat_peers *disk_heartbeat_peers_of(void *ctx, const char *diskid);
+/* D31: returns the latest heartbeat of the disk that the last scan has found, on it or in the list of another disk. */
+struct heartbeat disk_heartbeat_listed(const struct disk_set *set, const struct disk *disk, uint64_t dm_rid);
 /* Returns a device that has the disk's label but is not used (D26); NULL: there is none. */
 const struct disk *disk_copy_of(const struct disk_set *set, const char *diskid);
 /* Returns true if the label of a disk lacks the WWID that it could record. */

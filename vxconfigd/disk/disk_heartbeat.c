@@ -27,8 +27,8 @@ struct disk_heartbeat {
 	struct disk_io *io;
 	bool reopen, only_reads;
 	char path[PATH_MAX], udid[UDID_SIZE], diskid[DISK_ID_SIZE], dgid[DISK_ID_SIZE];
-	uint64_t identity[2], new_series;
-	struct heartbeat known, written;
+	uint64_t identity[2], random;
+	struct heartbeat known, found, written;
 	struct heartbeat_peers peers;
 	int error;
 };
@@ -117,14 +117,13 @@ bool disk_heartbeat_is_busy(const struct disk_heartbeat *writer)
 	    !heartbeat_fits(&label.layout)) {
 		return -VX_E_OWNER;
 	}
+	writer->written = writer->found = heartbeat_decode(pair, writer->diskid);
 	if (writer->only_reads) {
-		writer->written = heartbeat_decode(pair, writer->diskid);
 		return 0;
 	}
-	writer->written = heartbeat_next(heartbeat_decode(pair, writer->diskid), writer->known,
-					 writer->new_series);
+	writer->written = heartbeat_next(writer->found, writer->known, writer->random);
 	heartbeat_encode(writer->written, &writer->peers, writer->diskid, pair);
-	if (writer->written.series == writer->new_series) {
+	if (writer->written.series != writer->found.series) {
 		return write_durably(writer->io, pair, 0, HEARTBEAT_BLOCKS);
 	}
 
@@ -159,7 +158,7 @@ static void beat_done(struct worker_job *job)
 	if (writer->done == NULL) {
 		disk_heartbeat_free(writer);
 	} else {
-		writer->done(writer->ctx, job->error ?: writer->error, writer->written);
+		writer->done(writer->ctx, job->error ?: writer->error, writer->found, writer->written);
 	}
 }
 
@@ -167,6 +166,7 @@ static void beat_submit(struct disk_heartbeat *writer, const struct disk *disk)
 {
 	assert(!writer->busy);
 	writer->busy = true;
+	writer->found = (struct heartbeat){ 0 };
 	writer->reopen |= memcmp(writer->identity, disk->identity, sizeof(writer->identity)) != 0;
 	memcpy(writer->identity, disk->identity, sizeof(writer->identity));
 	snprintf(writer->path, sizeof(writer->path), "%s", disk->target ?: disk->path);
@@ -183,7 +183,7 @@ void disk_heartbeat_write(struct disk_heartbeat *writer, const struct disk *disk
 	writer->peers = *peers;
 	writer->only_reads = false;
 	writer->known = known;
-	writer->new_series = id_make_u64();
+	writer->random = id_make_u64();
 	beat_submit(writer, disk);
 }
 

@@ -3,8 +3,12 @@
 #include "vxconfigd/format/heartbeat.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "vxconfigd/format/block_codec.h"
+
+/* A new series keeps these bits, and its count goes on, so it compares with the earlier ones. */
+constexpr uint64_t SERIES_KEPT = UINT64_C(0xffffffff00000000);
 
 bool heartbeat_fits(const struct private_layout *layout)
 {
@@ -107,10 +111,23 @@ bool heartbeat_reaches(struct heartbeat found, struct heartbeat wanted)
 	return wanted.series != 0 && found.series == wanted.series && found.count >= wanted.count;
 }
 
-struct heartbeat heartbeat_next(struct heartbeat found, struct heartbeat known, uint64_t new_series)
+bool heartbeat_is_behind(struct heartbeat found, struct heartbeat other)
 {
-	if (heartbeat_reaches(found, known) && found.count < UINT64_MAX) {
-		return (struct heartbeat){ .series = found.series, .count = found.count + 1 };
+	return found.series != 0 && (found.series & SERIES_KEPT) == (other.series & SERIES_KEPT) &&
+	       found.count < other.count;
+}
+
+struct heartbeat heartbeat_next(struct heartbeat found, struct heartbeat known, uint64_t random)
+{
+	const struct heartbeat last = known.series != 0 ? known : found;
+	const uint64_t count = MAX(found.count, known.count);
+
+	if (last.series == 0 || count == UINT64_MAX) {
+		return (struct heartbeat){ .series = random, .count = 1 };
 	}
-	return (struct heartbeat){ .series = new_series, .count = 1 };
+	if (heartbeat_reaches(found, known)) {
+		return (struct heartbeat){ .series = found.series, .count = count + 1 };
+	}
+	return (struct heartbeat){ .series = last.series ^ ((random & ~SERIES_KEPT) ?: 1),
+				   .count = count + 1 };
 }

@@ -23,7 +23,7 @@ struct heartbeat {
 
 #define HEARTBEAT_PEERS_MAX 32
 
-/* T33: the latest heartbeats that the master had written to the disks of other hosts. */
+/* D31: the latest heartbeats that the master had written to other disks of the group. */
 struct heartbeat_peers {
 	uint64_t epoch; /* of the configuration */
 	size_t count;
@@ -52,7 +52,8 @@ bool heartbeat_reaches(struct heartbeat found, struct heartbeat wanted);
  * Returns the heartbeat that follows found. If found does not reach the highest one that is known
  * to have been written, a new series begins, so that the disk can never count up to that one again.
  */
-struct heartbeat heartbeat_next(struct heartbeat found, struct heartbeat known,
-				uint64_t new_series);
+struct heartbeat heartbeat_next(struct heartbeat found, struct heartbeat known, uint64_t random);
+/* Returns true if other is a later heartbeat of the same disk, also in another series. */
+bool heartbeat_is_behind(struct heartbeat found, struct heartbeat other);
 
 #endif

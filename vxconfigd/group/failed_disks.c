@@ -4,12 +4,15 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/log.h"
 #include "base/model/volume.h"
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/follow.h"
+#include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/metadata/volume/losses.h"
 
 bool report_has_path(const Vx__IodReport *report, const char *diskid)
@@ -164,4 +167,36 @@ void gone_detach_missed(struct configd *configd, Vx__Config *config)
 	proto_free(trial);
 	proto_free(before);
 	gone_forget(&failed);
+}
+
+/* ---- disks that were rolled back while nobody ran the group (D25) ---- */
+
+struct opening {
+	const struct disk_set *disks;
+	const Vx__Config *config;
+	struct disk_stamp stamp;
+};
+
+static const struct disk_stamp *opening_stamp_of(void *ctx, const char *diskid)
+{
+	struct opening *opening = ctx;
+	const struct disk *disk = disk_by_id(opening->disks, diskid);
+
+	if (disk == NULL) {
+		return NULL;
+	}
+
+	const struct heartbeat listed = disk_heartbeat_listed(
+		opening->disks, disk, config_dm_disk(opening->config, diskid)->rid);
+
+	opening->stamp = disk->label.stamp;
+	if (heartbeat_is_behind(disk->heartbeat, listed) && !LIFE_MUTANT(D25_HEARTBEAT)) {
+		opening->stamp.doubt_rid = MAX(opening->stamp.doubt_rid, opening->config->next_rid);
+	}
+	return &opening->stamp;
+}
+
+bool gone_detach_stale(struct configd *configd, Vx__Config *config)
+{
+	return setback_open(config, opening_stamp_of, &(struct opening){ .disks = configd->disks, .config = config });
 }

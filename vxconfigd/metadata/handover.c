@@ -224,7 +224,7 @@ static void plex_prove_by_heartbeats(Vx__Config *config, const Vx__Plex *plex,
 	for_each_subdisk_of (sd, config, plex) {
 		const struct heartbeat beat = heartbeat_listed(config, disks, epoch, sd->dm_rid);
 
-		if (!LIFE_MUTANT(T33_HEARTBEAT)) {
+		if (subdisk_disk(config, sd)->host[0] != '\0' && !LIFE_MUTANT(T33_HEARTBEAT)) {
 			sd->heartbeat_series = beat.series;
 			sd->heartbeat_count = beat.count;
 		}

@@ -59,14 +59,31 @@ bool setback_doubts(const struct setback *setback, const Vx__Plex *plex)
 	return false;
 }
 
+/* Returns the plex of the subdisk if that was made and filled under a lower number, and has not failed since. */
+static const Vx__Plex *subdisk_older_plex(const Vx__Config *config, const Vx__Sd *sd, uint64_t rid)
+{
+	const Vx__Plex *plex = config_plex_rid(config, sd->plex_rid);
+
+	return plex != NULL && plex->vol_rid != 0 && !plex_is_iofail(plex) && sd->rid < rid && plex->attach < rid ? plex : NULL;
+}
+
+bool setback_concerns(const Vx__Config *config, const Vx__Dm *dm, uint64_t doubt_rid)
+{
+	for_each_subdisk (sd, config) {
+		if (sd->dm_rid == dm->rid && subdisk_older_plex(config, sd, doubt_rid) != NULL) {
+			return true;
+		}
+	}
+	return false;
+}
+
 static void setback_add_disk(struct setback *setback, const Vx__Config *config, const Vx__Dm *dm, uint64_t doubt_rid)
 {
 	for (size_t i = 0; doubt_rid > 0 && i < config->n_sd; i++) {
 		const Vx__Sd *sd = config->sd[i];
-		const Vx__Plex *plex = sd->dm_rid == dm->rid ? config_plex_rid(config, sd->plex_rid) : NULL;
+		const Vx__Plex *plex = sd->dm_rid == dm->rid ? subdisk_older_plex(config, sd, doubt_rid) : NULL;
 
-		if (plex != NULL && plex->vol_rid != 0 && plex->state != VX__PLEX_STATE__PLEX_IOFAIL &&
-		    sd->rid < doubt_rid && plex->attach < doubt_rid && !setback_doubts(setback, plex)) {
+		if (plex != NULL && !setback_doubts(setback, plex)) {
 			PROTO_ADD(setback->plex_rid, setback->count, plex->rid);
 			log_warning("dg=%s plex=%s may have old data: disk %s is stale: it was inaccessible when the "
 				    "group was last stopped or deported, or has been restored to an older state since",

@@ -29,6 +29,8 @@ typedef const struct disk_stamp *setback_stamp_of(void *ctx, const char *diskid)
 void setback_find(const Vx__Config *config, setback_stamp_of *stamp_of, void *ctx, struct setback *out_setback);
 void setback_free(struct setback *setback);
 bool setback_doubts(const struct setback *setback, const Vx__Plex *plex);
+/* Returns true if the disk has a plex that would be in doubt with that number. */
+bool setback_concerns(const Vx__Config *config, const Vx__Dm *dm, uint64_t doubt_rid);
 /* Returns the newest close generation that was on all disks; zeroes if there is none. */
 struct disk_stamp setback_last(const Vx__Config *config, setback_stamp_of *stamp_of, void *ctx);
 /* T30: returns true if the plex has all that it had when its host handed over. */

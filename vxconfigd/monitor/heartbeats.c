@@ -13,6 +13,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/disk/disk_heartbeat.h"
 #include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/metadata/volume/reattach.h"
 #include "vxconfigd/monitor/failing.h"
 #include "vxconfigd/monitor/gone.h"
@@ -27,10 +28,12 @@ struct heartbeat_disk {
 	char dgid[DISK_ID_SIZE], diskid[DISK_ID_SIZE], name[VX_NAME_MAX + 1];
 	struct disk_heartbeat *writer;
 	struct heartbeat_history history;
+	struct heartbeat known;	     /* The write that is under way should find at least this one. */
+	uint64_t good_rid;	     /* the group's next record id when the disk last had that */
 	uint64_t begin_ms;	     /* of the write that is under way */
 	unsigned int refused, taken; /* the writes in a row that the disk has refused, or taken */
 	bool is_late;		     /* that write has had no answer for VX_HEARTBEAT_LATE_MS */
-	bool wanted;
+	bool wanted, was_written;
 	bool is_watched;	/* the transfer that is under way only reads */
 	uint64_t watched_ms;	/* when the last read began that has succeeded; 0: it has failed */
 	struct heartbeat shown; /* by that read */
@@ -85,30 +88,64 @@ static void beat_on_read(struct heartbeat_disk *disk, const struct group *group,
 	}
 	disk->shown = found;
 	disk->watched_ms = disk->begin_ms;
+	disk->good_rid = group->config->next_rid;
 }
 
-static void beat_on_written(void *ctx, int error, struct heartbeat written)
+/* V58: the disk has failed. A plex that was attached while it took no heartbeat has its data. */
+static void beat_on_lost(struct heartbeat_disk *disk, struct group *group)
+{
+	const Vx__Dm *dm = config_dm_disk(group->config, disk->diskid);
+
+	log_warning("dg=%s disk %s has lost its last heartbeat: it was set back or overwritten. "
+		    "Its plexes will be copied in full, unless they are the last of their volumes",
+		    group->name, disk->name);
+	disk->history.suspect_rid = group->config->next_rid;
+	if (dm != NULL && !LIFE_MUTANT(V58_HEARTBEAT) &&
+	    setback_concerns(group->config, dm,
+			     disk->history.interrupted ? disk->good_rid : UINT64_MAX)) {
+		gone_add(&group->lost, disk->diskid);
+		gone_review(group);
+	}
+}
+
+static void beat_on_written(void *ctx, int error, struct heartbeat found, struct heartbeat written)
 {
 	struct heartbeat_disk *disk = ctx;
-	const struct group *group = group_find(disk->configd, disk->dgid);
+	struct group *group = group_find(disk->configd, disk->dgid);
 
 	if (disk->is_watched) {
 		beat_on_read(disk, group, error, written);
 		return;
 	}
-	if (error != 0 || group == NULL || group->config == NULL) {
+	if (group == NULL || group->config == NULL) {
+		disk->history.interrupted = true;
+		return;
+	}
+
+	/* The write of an earlier master may be torn, and then the disk has no heartbeat. */
+	const bool is_lost = error == 0 && disk->known.series != 0 &&
+			     !heartbeat_reaches(found, disk->known) &&
+			     (found.series != 0 ? !heartbeat_is_behind(disk->known, found)
+						: disk->was_written && !disk->history.interrupted);
+
+	if (is_lost) {
+		beat_on_lost(disk, group);
+	}
+	if (error == 0) {
+		(void)history_add(&disk->history, written, disk->begin_ms, clock_ms(),
+				  group->config->next_rid);
+		disk->good_rid = group->config->next_rid;
+		disk->was_written = true;
+	} else {
 		if (!disk->history.interrupted) {
 			gone_suspect(disk->configd);
 		}
 		disk->history.interrupted = true;
-	} else if (history_add(&disk->history, written, disk->begin_ms, clock_ms(),
-			       group->config->next_rid)) {
-		log_warning("dg=%s disk %s has lost its last heartbeat: it was set back or "
-			    "overwritten. Its detached plexes will be copied in full; check the "
-			    "others with vxvol verify",
-			    group->name, disk->name);
 	}
 	beat_judge(disk, error);
+	if (is_lost) {
+		gone_looked(disk->configd);
+	}
 }
 
 static struct heartbeat_disk *beat_create(struct heartbeat_list *list, const struct group *group,
@@ -117,6 +154,7 @@ static struct heartbeat_disk *beat_create(struct heartbeat_list *list, const str
 	struct heartbeat_disk *disk = record_alloc(1, sizeof(*disk));
 
 	disk->configd = group->configd;
+	disk->good_rid = group->config->next_rid;
 	snprintf(disk->dgid, sizeof(disk->dgid), "%s", group->dgid);
 	snprintf(disk->diskid, sizeof(disk->diskid), "%s", dm->diskid);
 	snprintf(disk->name, sizeof(disk->name), "%s", dm->name);
@@ -136,21 +174,24 @@ static void beat_notice_late(struct heartbeat_disk *disk)
 	}
 }
 
-/* T33: each disk lists the exported disks that follow it, so the lists together cover a large
- * group. */
-static void peers_list(const struct heartbeat_list *list, const Vx__Config *config, size_t index,
+/*
+ * D31: each disk lists those that follow it, so the lists together cover a large group. A host's
+ * disks are away together, so they do not list each other (T33).
+ */
+static void peers_list(const struct heartbeat_list *list, const struct group *group, size_t index,
 		       struct heartbeat_peers *out_peers)
 {
+	const Vx__Config *config = group->config;
+
 	*out_peers = (struct heartbeat_peers){ .epoch = config->epoch };
-	for (size_t i = 1;
-	     config->dg->fss && i < config->n_dm && out_peers->count < HEARTBEAT_PEERS_MAX; i++) {
+	for (size_t i = 1; i < config->n_dm && out_peers->count < HEARTBEAT_PEERS_MAX; i++) {
 		const Vx__Dm *dm = config->dm[(index + i) % config->n_dm];
 		const struct heartbeat_history *history =
-			dm->host[0] != '\0' && strcmp(dm->host, config->dm[index]->host) != 0
+			dm->host[0] == '\0' || strcmp(dm->host, config->dm[index]->host) != 0
 				? heartbeats_history(list, dm->diskid)
 				: NULL;
 
-		if (history != NULL && !history->interrupted && history->suspect_rid == 0 &&
+		if (history != NULL && !history->interrupted && gone_is_trusted((void *)&group->lost, dm->diskid) &&
 		    history->run[0].last.series != 0 &&
 		    clock_ms() - history->run[0].last_begin_ms <= VX_HEARTBEAT_GAP_MS) {
 			out_peers->peer[out_peers->count].dm_rid = dm->rid;
@@ -159,7 +200,7 @@ static void peers_list(const struct heartbeat_list *list, const Vx__Config *conf
 	}
 }
 
-static void beat_write(struct heartbeat_disk *disk, const struct group *group, bool has_proofs,
+static void beat_write(struct heartbeat_disk *disk, const struct group *group, const Vx__Dm *dm, bool has_proofs,
 		       const struct heartbeat_peers *peers)
 {
 	const struct disk *device = disk_by_id(group->configd->disks, disk->diskid);
@@ -178,24 +219,28 @@ static void beat_write(struct heartbeat_disk *disk, const struct group *group, b
 	disk->is_late = disk->is_watched = false;
 	disk->watched_ms = 0;
 	/* A new master continues the series on the disk, unless the records know a higher count. */
-	known = known.series != 0 ? known : device->heartbeat;
-	disk_heartbeat_write(disk->writer, device,
-			     has_proofs ? proofs_raise(group->config, known) : known, peers);
+	known = known.series != 0 ? known : disk_heartbeat_listed(group->configd->disks, device, dm->rid);
+	disk->known = has_proofs ? proofs_raise(group->config, known) : known;
+	disk_heartbeat_write(disk->writer, device, disk->known, peers);
 }
 
 /* Returns a flag for each entry of config->dm. The caller frees them. */
 static bool *disks_with_mirrors(const Vx__Config *config)
 {
 	bool *wanted = record_alloc(config->n_dm + 1, sizeof(*wanted));
+	unsigned int *plexes = record_alloc(config->n_vol + 1, sizeof(*plexes));
 
+	for_each_plex (plex, config) {
+		plexes[record_index(config, RECORD_VOL, plex->vol_rid)]++;
+	}
 	for_each_subdisk (sd, config) {
 		const Vx__Vol *vol = subdisk_volume(config, sd);
 
-		if (vol != NULL && volume_is_started(vol) && vol->region_len != 0 &&
-		    !subdisk_plex(config, sd)->is_log) {
+		if (vol != NULL && plexes[record_index(config, RECORD_VOL, vol->rid)] > 1) {
 			wanted[record_index(config, RECORD_DM, sd->dm_rid)] = true;
 		}
 	}
+	free(plexes);
 	return wanted;
 }
 
@@ -235,8 +280,8 @@ void heartbeats_write(struct heartbeat_list *list, const struct group *group, bo
 			struct heartbeat_peers peers;
 
 			disk->wanted = true;
-			peers_list(list, config, i, &peers);
-			beat_write(disk, group, has_proofs, &peers);
+			peers_list(list, group, i, &peers);
+			beat_write(disk, group, dm, has_proofs, &peers);
 		}
 	}
 	free(wanted);
@@ -272,6 +317,7 @@ void heartbeats_watch(struct heartbeat_list *list, const struct group *group)
 			disk = disk ?: beat_create(list, group, dm);
 			if (!disk_heartbeat_is_busy(disk->writer)) {
 				disk->is_watched = true;
+				disk->was_written = false;
 				disk->begin_ms = clock_ms();
 				disk_heartbeat_read(disk->writer, device);
 			}

@@ -20,7 +20,6 @@
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/protocol/share.h"
 #include "vxconfigd/group/shelf.h"
@@ -262,7 +261,7 @@ void takeover_store(struct takeover_group *item)
 		group_history_fork(configd, item->config,
 				   item->config->seq + (item->decision.base == TAKEOVER_RUNNING), item->is_chosen);
 	}
-	if (!item->runs && setback_open(item->config, disk_stamp_of, configd->disks)) {
+	if (!item->runs && gone_detach_stale(configd, item->config)) {
 		item->equal = false; /* a log may have gone, with what it knew */
 	}
 	item->equal = item->equal && equal_counts(item->config, disk_is_seen, configd->disks);

@@ -199,7 +199,11 @@ static int import_propose(struct import *import, Vx__Config *config, bool is_new
 	}
 	disk_history_pin(configd->disks, config->dg->dgid, config->dg->history);
 	propose->history = group_history_copy(configd, config->dg->dgid);
-	setback_open(config, disk_stamp_of, configd->disks);
+	if (request_flags(req->request).use_clones) { /* The copies need not be of one instant. */
+		setback_open(config, disk_stamp_of, configd->disks);
+	} else {
+		gone_detach_stale(configd, config);
+	}
 
 	Vx__Config *trusted = proto_clone(config);
 

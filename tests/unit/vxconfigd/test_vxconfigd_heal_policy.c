@@ -202,8 +202,14 @@ START_TEST(a_disk_that_was_set_back_never_catches_up)
 
 	ck_assert_uint_eq(heartbeat_next((struct heartbeat){ SERIES, 11 }, known, 5).count, 12);
 	ck_assert_uint_eq(heartbeat_next(known, known, 5).series, SERIES);
-	ck_assert_uint_eq(heartbeat_next((struct heartbeat){ SERIES, 9 }, known, 5).series, 5);
-	ck_assert_uint_eq(heartbeat_next(known, (struct heartbeat){ 0 }, 5).series, 5);
+	ck_assert_uint_ne(heartbeat_next(known, (struct heartbeat){ 0 }, 5).series, SERIES);
+
+	const struct heartbeat set_back = { SERIES, 9 }, next = heartbeat_next(set_back, known, 5);
+
+	ck_assert(!heartbeat_reaches(next, known));
+	ck_assert(heartbeat_is_behind(set_back, next) && heartbeat_is_behind(known, next));
+	ck_assert(!heartbeat_is_behind(next, known));
+	ck_assert(!heartbeat_is_behind(set_back, (struct heartbeat){ ~(uint64_t)SERIES, 99 }));
 	ck_assert(!heartbeat_reaches((struct heartbeat){ 5, 99 }, known));
 }
 END_TEST
