@@ -145,6 +145,8 @@ static int volconf_sd(struct volconf_build *build, struct layout *layout, const 
 		return rc;
 	}
 
+	build->conf->writes_durably |= !is_log && dm->host[0] == '\0' && !LIFE_MUTANT(V191_ARRAY);
+
 	const struct iodisk *io = build->conf->disk[disk];
 	uint64_t start = (dm->pub_offset + sd->disk_offset) * VX_SECTOR,
 		 length = sd->len * VX_SECTOR;
@@ -480,7 +482,7 @@ static void volconf_avoid_remote(struct volconf *conf)
 	for (uint32_t i = 0; i < conf->disks; i++) {
 		own &= conf->disk[i]->remote != NULL ? ~volconf_plexes_on(conf, i) : all;
 	}
-	conf->is_all_remote = own == 0 && all != 0;
+	conf->writes_durably |= own == 0 && all != 0;
 	if (own != 0 && own != all && conf->read_policy != VX__READ_POLICY__READ_ROUND) {
 		conf->near = (conf->near & own) != 0 ? conf->near & own : own;
 	}
