@@ -606,7 +606,6 @@
 	X(V242_WAIT, "I/O to blank space waits for its zeroes") \
 	X(V241_COARSE, "a growth zeroes the new space under the last coarse bit of the former length") \
 	X(V243_MOVE, "a resize that is aborted leaves the log of a volume with blank space as it was") \
-	X(V243_PROBE, "a log of a volume with blank space is not rewritten while another one has failed") \
 	X(V243_MARKS, "no mark covers blank space that is not zeroed") \
 	X(V244_PLEX, "a pass ends when its volume gets a plex with data") \
 	X(V211_FROZEN, "a suspended volume is flushed") \

@@ -80,7 +80,7 @@ $(B)/tests/vxsim-mutants: $(SIM_SRC:%.c=$(B)/mutants/%.o) $(L)/libbase.a
 # ---- vxdatasim: the library of volio in a simulated world, with small limits and the mutations ----
 
 DSIM_SRC := $(wildcard tests/datasim/*.c) tests/sim/runner.c base/format/drl_size.c base/format/map_size.c vxconfigd/metadata/snapshot/maps.c vxconfigd/metadata/snapshot/resume.c
-DSIM_WRAP := map_grain_len plan_zero_new_space mmap munmap madvise eventfd write close pread pwrite fdatasync qb_log_callsite_get2 qb_log_real_
+DSIM_WRAP := map_grain_len volconf_make plan_zero_new_space mmap munmap madvise eventfd write close pread pwrite fdatasync qb_log_callsite_get2 qb_log_real_
 $(B)/datasim/%.o: %.c $(PB)
 	$(call say,CC,$< (datasim))
 	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -DVX_SMALL_DATA -DVX_MUTANTS -MMD -MP -c -o $@ $<
@@ -101,7 +101,7 @@ LIFE_WRAP := conf_get open close pread pwrite pwritev2 fallocate fdatasync fsync
 	glob sem_wait sem_post io_submit io_request_put copy_run volume_read \
 	request_gather answers_add drl_disk_tell_damage map_save_ranges plan_instant_event flock image_catch_signals image_write_full image_write_changes image_restore \
 	image_chain_open image_export_is_writable cib_load_live check_gather_management \
-	sharing_begin protocol_has disk_content_find __open_2 __read_chk __pread_chk __poll_chk __realpath_chk __gethostname_chk
+	volconf_make sharing_begin protocol_has disk_content_find __open_2 __read_chk __pread_chk __poll_chk __realpath_chk __gethostname_chk
 $(B)/lifesim/%.o: %.c $(PB)
 	$(call say,CC,$< (lifesim))
 	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -DVX_MUTANTS -MMD -MP -c -o $@ $<

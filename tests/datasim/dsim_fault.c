@@ -123,7 +123,7 @@ static void fault_resize(bool grows, uint32_t by)
 	uint64_t length = config->n_vol > 0 ? config->vol[0]->len : 0;
 
 	if (grows && length + by < 800 && configd_is_idle()) {
-		configd_command("vxassist -g data growby v %us", by);
+		configd_command("vxassist -g data growby v %us init=zero", by);
 	} else if (!grows && length > by + 100) {
 		configd_command("vxassist -g data -f shrinkby v %us", by);
 	}

@@ -49,6 +49,21 @@ int __wrap_plan_zero_new_space(struct plan_work *work)
 	return dsim.options.seed / 2 % 2 == 0 ? __real_plan_zero_new_space(work) : 0;
 }
 
+typeof(volconf_make) __real_volconf_make, __wrap_volconf_make;
+
+/* Most seeds leave writes in the caches, as on the disks of a node's own host (V191). */
+int __wrap_volconf_make(const struct volconf_index *index, const Vx__Vol *vol,
+			volconf_disk_fn *find, void *ctx, struct volconf **out_conf,
+			char *out_reason)
+{
+	const int error = __real_volconf_make(index, vol, find, ctx, out_conf, out_reason);
+
+	if (error == 0) {
+		(*out_conf)->has_array_disk &= dsim.options.seed % 13 == 2;
+	}
+	return error;
+}
+
 void maps_init(void)
 {
 	volconf_free(NULL, conf);

@@ -25,7 +25,8 @@ static const struct action written[] = {
 	/* volumes */
 	{ "vxassist make", 6, "vxassist make %N %L " LAYOUT " {||init=zero|init=active}", 0 },
 	{ "vxassist make", 2, "vxassist -b {|-o slow=3000,iosize=64k} make %N %L " LAYOUT, 0 },
-	{ "vxassist growto", 2, "vxassist -b {|-o slow=3000,iosize=64k} growto %V %L", 0 },
+	{ "vxassist growto", 2, "vxassist -b {|-o slow=3000,iosize=64k} growto %V %L init=zero",
+	  0 },
 	{ "vxassist remove", 2, "vxassist remove volume %V", REMOVES },
 	{ "vxedit rm", 1, "vxedit -rf rm %V", REMOVES },
 	{ "vxassist growto", 2, "vxassist growto %V %L", 0 },

@@ -349,6 +349,14 @@ static bool volume_is_made_with_zeroes(const Vx__Config *config, const Vx__Vol *
 	return has_zeroes && vol->rid >= model.config->next_rid;
 }
 
+void model_on_command(const char *line)
+{
+	if (strstr(line, " grow") != NULL || strstr(line, " len=") != NULL) {
+		model.keeps_old_bytes =
+			strstr(line, "init=active") != NULL || strstr(line, "init=none") != NULL;
+	}
+}
+
 static bool volume_loses_blank_space(const struct model_volume *volume, const Vx__Config *config)
 {
 	for_each_part (old, volume->records, volume->vol) {
@@ -388,7 +396,8 @@ static void volume_follow_new_space(struct model_volume *volume, const Vx__Confi
 	}
 
 	const bool is_known = volume->records != NULL;
-	const bool gains_zeroes = is_known ? volume_is_started(volume->vol) &&
+	const bool gains_zeroes = is_known ? !volume_is_empty(volume->vol) &&
+						     !model.keeps_old_bytes &&
 						     vol->restored == volume->vol->restored &&
 						     vol->link == NULL && !volume->forfeits
 					   : volume_is_made_with_zeroes(config, vol);

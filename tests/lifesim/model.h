@@ -54,6 +54,8 @@ struct model {
 	struct model_volume *volume[MODEL_VOLUMES_MAX];
 	size_t count;
 	const Vx__Config *config; /* the newest that was loaded */
+	bool keeps_old_bytes; /* The last command that may grow a volume has asked for that (V247).
+			       */
 	bool starts_over;  /* The administrator accepts whichever configuration is loaded next. */
 	bool keeps_data;   /* ... but not the loss of a write. */
 	bool goes_back;	   /* The next one comes from a backup, and may have a lower version. */
@@ -86,6 +88,7 @@ void model_flush(struct model_volume *volume, uint64_t began_us);
 void model_lose_unflushed(struct model_volume *volume, const struct host *writer);
 /* A host has failed to read every log of this volume or subvolume. */
 void model_on_unreadable_logs(uint64_t vol_rid);
+void model_on_command(const char *line);
 /* The host has read the label of a disk with this history. */
 void model_on_history(const struct host *host, uint64_t id);
 size_t model_known_blocks(const struct model_volume *volume, uint32_t from_block);

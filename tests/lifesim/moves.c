@@ -374,7 +374,7 @@ void moves_play_shrink(const struct step *)
 	memset(&estate.volume[ORIGIN].stamp[CELLS * 3 / 4], 0, CELLS / 4 * sizeof(uint32_t));
 	estate.changed = (1u << CELLS) - 1;
 	for (unsigned int tries = 0;
-	     shell_run(home, "vxassist -g %s growto v 2m d1 d2", group) != 0; tries++) {
+	     shell_run(home, "vxassist -g %s growto v 2m init=zero d1 d2", group) != 0; tries++) {
 		if (tries == SETTLE_ROUNDS) {
 			world_fail("SETUP the origin cannot grow again");
 		}

@@ -13,7 +13,8 @@
 /* The bits follow the order of the words. */
 #define FEATURE_WORDS \
 	"shared takeover sites relayout repairs moves holes-ignored coordinators local ioship " \
-	"reservations fencings ahead mixed devices used wait-for-all qdevice parts undeclared"
+	"reservations fencings ahead mixed devices used wait-for-all qdevice parts undeclared " \
+	"write-back"
 enum script_feature {
 	WITH_SHARED = 1 << 0,
 	WITH_TAKEOVER = 1 << 1,
@@ -35,6 +36,7 @@ enum script_feature {
 	WITH_QDEVICE = 1 << 17,
 	WITH_PARTS = 1 << 18,
 	WITH_UNDECLARED = 1 << 19,
+	WITH_WRITE_BACK = 1 << 20,
 };
 
 #define HOST_WORDS "a b c master slave"

@@ -14,6 +14,7 @@
 #include "tests/lifesim/links.h"
 #include "tests/lifesim/local.h"
 #include "tests/lifesim/ipc.h"
+#include "tests/lifesim/model.h"
 #include "tests/lifesim/owners.h"
 #include "tests/lifesim/wrap.h"
 #include "vxconfigd/cmd/cli/utilities.h"
@@ -112,6 +113,7 @@ struct shell_job *shell_start(struct host *host, const char *line)
 
 	world_trace("%s# %s", host->node, line);
 	owners_on_command(host, line);
+	model_on_command(line);
 	job->argv[job->argc++] = strsep(&rest, " ");
 	while (rest != NULL && job->argc < WORDS_MAX) {
 		char *word = strsep(&rest, " ");

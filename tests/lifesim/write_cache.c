@@ -5,6 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/lifesim/player.h"
+#include "tests/lifesim/wrap.h"
+#include "volio/config/volconf.h"
+
 #define DISK_BLOCKS (DISK_BYTES / VX_BLOCK)
 
 /* What the medium holds of a block whose last write is only in the cache. */
@@ -21,6 +25,18 @@ static struct write_cache {
 } caches[DISKS_MAX];
 
 static bool was_lost;
+
+/* V191: with the feature "write-back", writes stay in the caches of shared disks too. */
+WRAP(int, volconf_make, const struct volconf_index *index, const Vx__Vol *vol,
+     volconf_disk_fn *find, void *ctx, struct volconf **out_conf, char *out_reason)
+{
+	const int error = __real_volconf_make(index, vol, find, ctx, out_conf, out_reason);
+
+	if (error == 0 && player_has(WITH_WRITE_BACK)) {
+		(*out_conf)->has_array_disk = false;
+	}
+	return error;
+}
 
 static void block_keep(const struct san_disk *disk, size_t index)
 {

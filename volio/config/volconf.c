@@ -14,6 +14,7 @@
 #include "base/errors.h"
 #include "base/format/map_size.h"
 #include "base/model/new_space.h"
+#include "base/mutant.h"
 
 struct volconf_build {
 	const struct volconf_index *index;
@@ -145,7 +146,7 @@ static int volconf_sd(struct volconf_build *build, struct layout *layout, const 
 		return rc;
 	}
 
-	build->conf->writes_durably |= !is_log && dm->host[0] == '\0' && !LIFE_MUTANT(V191_ARRAY);
+	build->conf->has_array_disk |= !is_log && dm->host[0] == '\0' && !LIFE_MUTANT(V191_ARRAY);
 
 	const struct iodisk *io = build->conf->disk[disk];
 	uint64_t start = (dm->pub_offset + sd->disk_offset) * VX_SECTOR,
@@ -482,7 +483,7 @@ static void volconf_avoid_remote(struct volconf *conf)
 	for (uint32_t i = 0; i < conf->disks; i++) {
 		own &= conf->disk[i]->remote != NULL ? ~volconf_plexes_on(conf, i) : all;
 	}
-	conf->writes_durably |= own == 0 && all != 0;
+	conf->is_all_remote = own == 0 && all != 0;
 	if (own != 0 && own != all && conf->read_policy != VX__READ_POLICY__READ_ROUND) {
 		conf->near = (conf->near & own) != 0 ? conf->near & own : own;
 	}

@@ -130,7 +130,8 @@ struct volconf {
 	uint32_t near;		   /* V155, V190: the plexes that reads prefer, a bit set */
 	bool is_fss;		   /* its group may have exported disks */
 	bool has_exported_disk;	   /* V206: a node exports one of its own disks */
-	bool writes_durably;	   /* V191: a cache could lose a write, and no flush would tell */
+	bool is_all_remote;	   /* V191: each plex that is read has a disk of another node */
+	bool has_array_disk;	   /* V191: some of its data lies on a disk that no host exports */
 	struct volconf_plex *plex; /* ACTIVE ones, then those that are being attached */
 	uint32_t plexes;	   /* ACTIVE: are read; the first is the source (V21) */
 	uint32_t written;	   /* with those that are being attached (V31) */

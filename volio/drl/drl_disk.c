@@ -546,20 +546,6 @@ static int drl_disk_reshape_all(struct drl_disk *log, struct drl_disk *before, u
 	return rc;
 }
 
-/* V243: writes each header back as it is, so that a disk that has failed shows before any log plex changes. */
-static int drl_disk_probe(const struct volconf *conf)
-{
-	struct drl_disk log = { .conf = conf };
-	uint8_t *block = aligned_alloc(VX_BLOCK, VX_BLOCK);
-	bool works = block != NULL;
-
-	for (uint32_t plex = 0; works && plex < conf->logs; plex++) {
-		works = drl_disk_transfer(&log, plex, 0, block, VX_BLOCK, false) && drl_disk_transfer(&log, plex, 0, block, VX_BLOCK, true);
-	}
-	free(block);
-	return works ? 0 : -EIO;
-}
-
 int drl_disk_reshape(struct drl_disk *log, const struct volconf *old)
 {
 	struct drl_disk before = { .conf = old };
@@ -569,9 +555,6 @@ int drl_disk_reshape(struct drl_disk *log, const struct volconf *old)
 	struct drl_heads old_heads = { 0 }, heads = { .collects_writes = true };
 	int rc = was == NULL || map == NULL ? -ENOMEM : 0;
 
-	if (rc == 0 && rewrites_all && old->chunks != NULL && !LIFE_MUTANT(V243_PROBE)) {
-		rc = drl_disk_probe(old);
-	}
 	if (rc == 0 && rewrites_all && !LIFE_MUTANT(V33_HEAD)) {
 		drl_disk_read_heads(&before, DRL_ALL_SLOTS, &old_heads);
 		drl_disk_make_heads(log, DRL_ALL_SLOTS, &heads);

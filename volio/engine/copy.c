@@ -368,7 +368,7 @@ static void copy_piece_begin(struct copy_job *job, struct copy_piece *piece)
 	request->kind = IO_READ;
 	request->error = 0;
 	request->failed = 0;
-	request->durable = false;
+	request->durable = request->vio->conf->has_array_disk; /* V191 */
 	request->began_us = request->vio->lane->now_us;
 	request->start = request->offset = request->cursor = job->cursor;
 	request->length = left < most ? left : most;

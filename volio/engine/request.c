@@ -281,7 +281,8 @@ void io_write(struct io_request *request)
 	request->rewrites = request->kind != IO_DISCARD &&
 			    volconf_has_unreadable(request->vio->conf, request->start, request->end);
 	request->durable |= request->rewrites; /* V98: the data is stable before the list says so */
-	request->durable |= request->vio->conf->writes_durably && !LIFE_MUTANT(V191_DURABLE);
+	request->durable |= request->vio->conf->has_array_disk;
+	request->durable |= request->vio->conf->is_all_remote && !LIFE_MUTANT(V191_DURABLE);
 	cache_note_write(request);
 	request->reached = true;
 	request->cursor = request->start;

@@ -158,7 +158,8 @@ static void beat_done(struct worker_job *job)
 	if (writer->done == NULL) {
 		disk_heartbeat_free(writer);
 	} else {
-		writer->done(writer->ctx, job->error ?: writer->error, writer->found, writer->written);
+		writer->done(writer->ctx, job->error ?: writer->error, writer->found,
+			     writer->written);
 	}
 }
 

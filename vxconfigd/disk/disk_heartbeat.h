@@ -16,7 +16,8 @@ struct disk_heartbeat;
  * If error is not 0, the heartbeat may or may not be on the disk. -EROFS: the disk could be read,
  * but has refused the write. found is the heartbeat that the disk had, or none.
  */
-typedef void disk_heartbeat_done(void *ctx, int error, struct heartbeat found, struct heartbeat written);
+typedef void disk_heartbeat_done(void *ctx, int error, struct heartbeat found,
+				 struct heartbeat written);
 
 struct disk_heartbeat *disk_heartbeat_create(struct worker *worker, disk_heartbeat_done *done,
 					     void *ctx);

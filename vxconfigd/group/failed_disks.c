@@ -12,6 +12,7 @@
 #include "base/proto.h"
 #include "vxconfigd/group/group.h"
 #include "vxconfigd/metadata/follow.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/metadata/volume/losses.h"
 
@@ -198,5 +199,6 @@ static const struct disk_stamp *opening_stamp_of(void *ctx, const char *diskid)
 
 bool gone_detach_stale(struct configd *configd, Vx__Config *config)
 {
-	return setback_open(config, opening_stamp_of, &(struct opening){ .disks = configd->disks, .config = config });
+	return setback_open(config, opening_stamp_of,
+			    &(struct opening){ .disks = configd->disks, .config = config });
 }

@@ -13,6 +13,7 @@
 #include "base/timeouts.h"
 #include "vxconfigd/disk/disk_heartbeat.h"
 #include "vxconfigd/metadata/placement/sites.h"
+#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/setback.h"
 #include "vxconfigd/metadata/volume/reattach.h"
 #include "vxconfigd/monitor/failing.h"
@@ -28,9 +29,9 @@ struct heartbeat_disk {
 	char dgid[DISK_ID_SIZE], diskid[DISK_ID_SIZE], name[VX_NAME_MAX + 1];
 	struct disk_heartbeat *writer;
 	struct heartbeat_history history;
-	struct heartbeat known;	     /* The write that is under way should find at least this one. */
-	uint64_t good_rid;	     /* the group's next record id when the disk last had that */
-	uint64_t begin_ms;	     /* of the write that is under way */
+	struct heartbeat known; /* The write that is under way should find at least this one. */
+	uint64_t good_rid;	/* the group's next record id when the disk last had that */
+	uint64_t begin_ms;	/* of the write that is under way */
 	unsigned int refused, taken; /* the writes in a row that the disk has refused, or taken */
 	bool is_late;		     /* that write has had no answer for VX_HEARTBEAT_LATE_MS */
 	bool wanted, was_written;
@@ -191,7 +192,8 @@ static void peers_list(const struct heartbeat_list *list, const struct group *gr
 				? heartbeats_history(list, dm->diskid)
 				: NULL;
 
-		if (history != NULL && !history->interrupted && gone_is_trusted((void *)&group->lost, dm->diskid) &&
+		if (history != NULL && !history->interrupted &&
+		    gone_is_trusted((void *)&group->lost, dm->diskid) &&
 		    history->run[0].last.series != 0 &&
 		    clock_ms() - history->run[0].last_begin_ms <= VX_HEARTBEAT_GAP_MS) {
 			out_peers->peer[out_peers->count].dm_rid = dm->rid;
@@ -200,8 +202,8 @@ static void peers_list(const struct heartbeat_list *list, const struct group *gr
 	}
 }
 
-static void beat_write(struct heartbeat_disk *disk, const struct group *group, const Vx__Dm *dm, bool has_proofs,
-		       const struct heartbeat_peers *peers)
+static void beat_write(struct heartbeat_disk *disk, const struct group *group, const Vx__Dm *dm,
+		       bool has_proofs, const struct heartbeat_peers *peers)
 {
 	const struct disk *device = disk_by_id(group->configd->disks, disk->diskid);
 	struct heartbeat known = disk->history.run[0].last;
@@ -219,7 +221,8 @@ static void beat_write(struct heartbeat_disk *disk, const struct group *group, c
 	disk->is_late = disk->is_watched = false;
 	disk->watched_ms = 0;
 	/* A new master continues the series on the disk, unless the records know a higher count. */
-	known = known.series != 0 ? known : disk_heartbeat_listed(group->configd->disks, device, dm->rid);
+	known = known.series != 0 ? known
+				  : disk_heartbeat_listed(group->configd->disks, device, dm->rid);
 	disk->known = has_proofs ? proofs_raise(group->config, known) : known;
 	disk_heartbeat_write(disk->writer, device, disk->known, peers);
 }

@@ -14,6 +14,7 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
+#include "vxconfigd/api/messages.h"
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/group/partition.h"
 #include "vxconfigd/monitor/context.h"

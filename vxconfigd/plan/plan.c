@@ -230,6 +230,7 @@ static int plan_check_change(struct plan_work *work)
 
 	plan_end_mixtures(work->after);
 	freed_follow(work->before, work->after, work->env->now_s);
+	freed_note_cuts(work->before, work->after, work->request->cuts_no_data ? 0 : work->env->now_s);
 	return error ?: plan_zero_check_maps(work);
 }
 

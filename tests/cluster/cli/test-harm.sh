@@ -76,7 +76,7 @@ role_script() {
 	fsgen) echo "$t; $ext4 $RAW/t" ;;
 	gen) echo "$t usetype=gen; $ext4 $RAW/t" ;;
 	journal) echo "$t usetype=gen; vxassist -g data make fs 4m init=zero d4; mkfs.ext4 -qF -b 1024 -O journal_dev $BLOCK/t
-		mkfs.ext4 -qF -b 1024 -J device=$BLOCK/t $BLOCK/fs" ;;
+		mkfs.ext4 -qF -b 1024 -E lazy_itable_init=0 -J device=$BLOCK/t $BLOCK/fs" ;;
 	swap) echo "$t usetype=gen; mkswap -q $RAW/t" ;;
 	partitioned) echo "$t usetype=gen; echo label:gpt | sfdisk -q $RAW/t" ;;
 	layered) echo "vxassist -g data make t 2m init=zero usetype=gen layout=stripe-mirror ncol=2 stripeunit=8k; $ext4 $RAW/t" ;;

@@ -71,7 +71,7 @@ check "it is as long as the volume" size_is "$(on a stat -c %s $DEVICE)"
 check "V250: it does not shrink while it is open" fails_with 'is open' a sh -c "vxassist -g $GROUP -f shrinkto $VOLUME 100m <$BLOCK"
 check "V56: when it has shrunk, its device has" on a sh -c "vxassist -g $GROUP -f shrinkto $VOLUME 100m &&
 	[ \$(blockdev --getsize64 $BLOCK) = $((100 << 20)) ]"
-check "V56: when it has grown, its devices have" on a sh -c "stat $DEVICE && vxassist -g $GROUP growto $VOLUME 400m &&
+check "V56: when it has grown, its devices have" on a sh -c "stat $DEVICE && vxassist -g $GROUP growto $VOLUME 400m init=zero &&
 	[ \$(stat -c %s $DEVICE) = $((400 << 20)) ] && [ \$(blockdev --getsize64 $BLOCK) = $((400 << 20)) ]"
 within 5 "... and soon those of all nodes" size_is $((400 << 20))
 

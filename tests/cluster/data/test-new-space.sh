@@ -50,6 +50,15 @@ check "... so the removal can be undone" on a sh -ec "vxmake -g data --from-back
 check "... with its data" output_has '^kept' on a head -c 4 "${RAW%/*}/gone"
 check "both are removed" on a vxassist -g data remove volume v gone
 
+check "a mirror with change maps is made" on a sh -c "$ASSIST make v 16m layout=mirror logtype=drl"
+check "... and gets a sector near its end" put a end 15000
+check "... which is cut off" on a sh -c "$ASSIST -f shrinkto v 13m"
+check "a growth does not zero that unasked (V247)" fails_with 'add init=active' a sh -c "$ASSIST growto v 16m"
+check "init=active grows it back" on a sh -c "$ASSIST growto v 16m init=active"
+wait_for 20 "... b sees that" has_length b 16
+check "... and has the sector" has_only b end 16
+check "it is removed" remove
+
 for layout in layout=concat "layout=stripe ncol=3" layout=mirror "layout=mirror logtype=drl" \
 	"layout=stripe-mirror ncol=2 stripeunit=2m" "layout=stripe-mirror ncol=2 stripeunit=2m logtype=drl"; do
 	check "$layout: the disks have old bytes" soil_disks
@@ -61,7 +70,7 @@ for layout in layout=concat "layout=stripe ncol=3" layout=mirror "layout=mirror 
 	wait_for 20 "... b sees that" has_length b 16
 	check "... b writes a sector there" put b two 15000
 	check "... b reads only those" has_only b onetwo 16
-	check "... it shrinks and grows" on a sh -ec "$ASSIST -f shrinkto v 13m; $ASSIST -b growto v 16m"
+	check "... it shrinks and grows" on a sh -ec "$ASSIST -f shrinkto v 13m; $ASSIST -b growto v 16m init=zero"
 	wait_for 20 "... a sees that" has_length a 16
 	check "... and the second sector is gone" has_only a one 16
 	if [[ $layout = *drl ]]; then

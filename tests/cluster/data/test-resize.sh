@@ -52,7 +52,7 @@ wait_for 30 "all six writers have acknowledged writes again" writers_acked
 
 # ---- again, onto other disks; a node is lost meanwhile ----
 check "resyncs are slow" set_resync_delay 300 $NODES
-check "it grows onto disks that are named" on c vxassist -g "$GROUP" -b growto "$VOLUME" 500m d4 d5
+check "it grows onto disks that are named" on c vxassist -g "$GROUP" -b growto "$VOLUME" 500m init=zero d4 d5
 within 5 "it is longer for everybody" size_is "$VOLUME" $((500 * 1048576))
 wait_for 30 "the new space is being copied" resync_is_partway a
 victim=$(slave_nodes | tail -n 1)

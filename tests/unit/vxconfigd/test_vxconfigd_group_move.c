@@ -288,7 +288,8 @@ static const struct {
 } meanwhile[] = {
 	{ "vxvol -g data stop v", "vxvol -g data start v", true },
 	{ "vxassist -g data growto v 9m d1 d2", "vxvol -g data set comment=x v", true },
-	{ "vxassist -g data -f shrinkto v 4m", "vxassist -g data growto v 8m d1 d2", false },
+	{ "vxassist -g data -f shrinkto v 4m", "vxassist -g data growto v 8m init=zero d1 d2",
+	  false },
 	{ "vxassist -g data remove log v nlog=0", "vxassist -g data addlog v d1", false },
 };
 

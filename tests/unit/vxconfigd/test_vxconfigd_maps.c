@@ -95,7 +95,7 @@ START_TEST(only_new_space_is_blank)
 	ck_assert_uint_eq(sample_vol(s, "w")->unwritten_from, 10 * MIB);
 	ck_assert_uint_eq(sample_vol(s, "x")->unwritten_from, 10 * MIB);
 	sample_do(s, "vxassist -g data -f shrinkto w 4m");
-	sample_do(s, "vxassist -g data growto w 20m");
+	sample_do(s, "vxassist -g data growto w 20m init=zero");
 	ck_assert_uint_eq(sample_vol(s, "w")->blank_from, 4 * MIB);
 	ck_assert_uint_eq(sample_vol(s, "w")->unwritten_from, 4 * MIB);
 }
@@ -113,7 +113,7 @@ START_TEST(each_plex_and_snapshot_has_its_own_generation)
 	ck_assert_uint_eq(sample_vol(s, "v")->since, 0); /* An older release must not use them. */
 
 	sample_do(s, "vxassist -g data -f shrinkto v 6m");
-	sample_do(s, "vxassist -g data growto v 10m");
+	sample_do(s, "vxassist -g data growto v 10m init=zero");
 	ck_assert_uint_eq(sample_plex(s, "v-02")->since_len, 6 * MIB);
 	ck_assert_uint_eq(sample_vol(s, "one")->common_len, 6 * MIB);
 	sample_do(s, "vxassist -g data snapback one");

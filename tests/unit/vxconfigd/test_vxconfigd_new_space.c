@@ -70,6 +70,47 @@ START_TEST(old_bytes_stay_on_request)
 }
 END_TEST
 
+/* V247, for a started volume and a stopped one */
+START_LOOP_TEST(a_growth_after_a_shrink_needs_a_choice, 0, 4)
+{
+	struct sample *s = sample_with_group();
+	const bool keeps = _i % 2 != 0;
+
+	s->env.now_s = 1000;
+	sample_do(s, "vxassist -g data make v 8m init=active");
+	if (_i >= 2) {
+		sample_do(s, "vxvol -g data stop v");
+	}
+	sample_do(s, "vxvol -g data -f setlen len=4m v");
+	sample_refuse(s, "vxvol -g data setlen len=8m v", MSG_GROWTH_ZEROES_CUT, "init=active");
+	if (keeps) {
+		sample_do(s, "vxvol -g data setlen len=8m init=active v");
+		ck_assert_ptr_null(space_of(s));
+	} else {
+		s->env.now_s += UINT64_C(25) * 60 * 60;
+		sample_do(s, "vxvol -g data setlen len=8m v");
+		ck_assert(space_of(s)->first == 4 * MIB && space_of(s)->end == 8 * MIB);
+	}
+	sample_free(s);
+}
+END_TEST
+
+/* V243, for a started volume and a stopped one */
+START_LOOP_TEST(no_force_takes_the_maps_from_blank_space, 0, 2)
+{
+	struct sample *s = sample_with_group();
+
+	sample_do(s, "vxassist -g data make v 64m layout=mirror logtype=drl nlog=1");
+	if (_i == 1) {
+		sample_do(s, "vxvol -g data -f stop v");
+		sample_refuse(s, "vxvol -g data -f setlen len=32m v", MSG_NEW_SPACE_ZEROING,
+			      "Volume v");
+	}
+	sample_refuse(s, "vxplex -g data -f -o rm dis v-03", MSG_NEW_SPACE_ZEROING, "Volume v");
+	sample_free(s);
+}
+END_TEST
+
 /* Release 0.5.0 and older ones begin an epoch without carrying the pass into it. */
 static const struct {
 	bool is_carried, is_trusted, stays;
@@ -99,7 +140,7 @@ START_TEST(blank_space_needs_no_pass_and_keeps_its_maps)
 	ck_assert(space_of(s)->number == 0 && space_of(s)->blank_end == 8 * MIB);
 	sample_refuse(s, "vxassist -g data remove log v", MSG_NEW_SPACE_ZEROING, "Volume v");
 	sample_do(s, "vxassist -g data -f shrinkto v 4m");
-	sample_do(s, "vxassist -g data growto v 16m");
+	sample_do(s, "vxassist -g data growto v 16m init=zero");
 	ck_assert(space_of(s)->first == 4 * MIB && space_of(s)->end == 8 * MIB);
 	sample_free(s);
 }
@@ -122,7 +163,7 @@ static uint64_t log_offset(const struct sample *s)
 	return config_sd(s->config, "d3-01")->disk_offset;
 }
 
-START_TEST(a_resize_of_blank_space_moves_the_log_or_needs_force)
+START_TEST(a_resize_of_blank_space_moves_the_log_or_is_refused)
 {
 	struct sample *s = sample_with_group();
 
@@ -133,8 +174,7 @@ START_TEST(a_resize_of_blank_space_moves_the_log_or_needs_force)
 	sample_do(s, "vxassist -g data growto v 9m");
 	ck_assert_uint_ne(log_offset(s), offset);
 	sample_do(s, "vxassist -g data make rest maxsize init=active d3");
-	sample_refuse(s, "vxassist -g data growto v 10m", MSG_NEW_SPACE_ZEROING, "Volume v");
-	sample_do(s, "vxassist -g data -f growto v 10m");
+	sample_refuse(s, "vxassist -g data -f growto v 10m", MSG_NEW_SPACE_ZEROING, "Volume v");
 	sample_free(s);
 }
 END_TEST
@@ -180,7 +220,7 @@ START_TEST(freed_space_is_taken_last)
 	sample_do(s, "vxassist -g data growby v 8m");
 	ck_assert_uint_eq(config_sd(s->config, "d1-02")->disk_offset, 16 * MIB);
 	sample_do(s, "vxassist -g data -f shrinkby v 4m");
-	sample_do(s, "vxassist -g data growby v 4m");
+	sample_do(s, "vxassist -g data growby v 4m init=zero");
 	ck_assert_uint_eq(s->config->n_sd, 2);
 	sample_do(s, "vxassist -g data make w 8m d1");
 	ck_assert_uint_eq(config_sd(s->config, "d1-03")->disk_offset, 24 * MIB);

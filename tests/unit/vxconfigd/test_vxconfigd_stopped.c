@@ -239,7 +239,7 @@ START_TEST(the_length_stays_within_the_plexes)
 	sample_do(s, "vxvol -g data -f setlen len=50m v");
 	ck_assert_uint_eq(sample_plex(s, "v-01")->len, LEN);
 	ck_assert(!volume_has_maps(s->config, sample_vol(s, "v")));
-	sample_do(s, "vxvol -g data setlen len=100m v");
+	sample_do(s, "vxvol -g data setlen len=100m init=zero v");
 	ck_assert_int_eq(sample_vol(s, "v")->state, VX__VOL_STATE__VOL_NEEDSYNC);
 	ck_assert(s->plan->format_log_count == 1 && s->plan->format_dirty);
 }

@@ -94,6 +94,7 @@ static int volume_resize(const struct resize *resize, bool dry_run, Vx__Reply **
 	request.operand = heap_zero(request.n_operand, sizeof(*request.operand));
 	memcpy(request.operand, resize->typed->operand, request.n_operand * sizeof(char *));
 	request.operand[1] = length;
+	request.cuts_no_data = is_shrink(resize);
 	request.flag = flag;
 	request.n_flag = dry_run ? 2 : 1;
 	request.txid = TXID_NEW();

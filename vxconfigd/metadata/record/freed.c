@@ -35,6 +35,17 @@ static void freed_add(Vx__Dm *dm, uint64_t first, uint64_t end, uint64_t sd_rid,
 	PROTO_ADD(dm->freed, dm->n_freed, freed);
 }
 
+void freed_note_cuts(const Vx__Config *before, Vx__Config *after, uint64_t now_s)
+{
+	for_each_volume (vol, after) {
+		const Vx__Vol *old = config_vol_rid(before, vol->rid);
+
+		if (old != NULL && old->len != vol->len) {
+			vol->cut_time_s = vol->len < old->len ? now_s : 0;
+		}
+	}
+}
+
 void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s)
 {
 	for_each_subdisk (old, before) {
@@ -49,6 +60,11 @@ void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s)
 				  stays ? old->rid : 0, now_s);
 		}
 	}
+}
+
+bool freed_was_cut(const Vx__Vol *vol, uint64_t now_s)
+{
+	return vol->cut_time_s != 0 && vol->cut_time_s + FREED_KEEP_S >= now_s;
 }
 
 bool disks_are_alike(const Vx__Dm *a, const Vx__Dm *b)

@@ -11,6 +11,10 @@
 
 /* Records the space of each subdisk that the change removes, shortens or puts elsewhere. */
 void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s);
+/* V247: records that time in each volume that the change shortens; 0 if it cuts off no data. */
+void freed_note_cuts(const Vx__Config *before, Vx__Config *after, uint64_t now_s);
+/* Returns true if the volume has shrunk lately, and has not grown since. */
+bool freed_was_cut(const Vx__Vol *vol, uint64_t now_s);
 
 /* Returns true if the two records differ in nothing but their freed space and their host's absence.
  */

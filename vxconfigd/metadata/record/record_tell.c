@@ -164,7 +164,7 @@ static bool tell_is_set(const ProtobufCFieldDescriptor *field, const ProtobufCMe
 static bool tell_is_hidden(const ProtobufCFieldDescriptor *field)
 {
 	return strcmp(field->name, "rid") == 0 || strcmp(field->name, "name") == 0 ||
-	       strcmp(field->name, "guid") == 0 || strcmp(field->name, "shrinks") == 0 ||
+	       strcmp(field->name, "guid") == 0 || strcmp(field->name, "shrinks") == 0 || strcmp(field->name, "cut_time_s") == 0 ||
 	       field->type == PROTOBUF_C_TYPE_MESSAGE ||
 	       strcmp(field->name, "detached_by_command") == 0 || strcmp(field->name, "full_copy_cause") == 0;
 }

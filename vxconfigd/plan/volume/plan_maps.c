@@ -231,6 +231,8 @@ static void volume_finish(struct plan_work *work, Vx__Vol *vol)
 	}
 	if (old == NULL && volume_is_syncing(vol)) { /* init=default or init=zero */
 		maps_add_blank(work->after, vol, 0);
+	} else if (old != NULL && vol->len > old->len && work->keeps_old_bytes) {
+		maps_distrust_unwritten(work->after, vol);
 	} else if (old != NULL && vol->len > old->len) {
 		if (vol->blank == 0) {
 			vol->blank_since = maps_next_generation(work->after, vol);
@@ -270,7 +272,7 @@ static int volume_protect_blank(struct plan_work *work, const Vx__Vol *vol)
 					   drl_region_count(old->len, old->region_len);
 	const char *name = volume_whole(work->before, old)->name;
 
-	return keeps_regions || logs_move(work, vol) || work->flags.force
+	return keeps_regions || logs_move(work, vol)
 		       ? 0
 		       : plan_say(work, NEW_SPACE_ZEROING, name, plan_group_name(work), name);
 }

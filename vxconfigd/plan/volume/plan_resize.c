@@ -275,7 +275,7 @@ int plan_volume_resize(struct plan_work *work)
 	int error = plan_find_whole(work, work->request->operand[0], &vol);
 
 	error = error == 0 ? resize_len(work, vol, &len) : error;
-	work->zeroes_new_space = true;
+	error = error == 0 ? plan_zero_choose(work, vol, len) : error;
 	error = error == 0 ? volume_resize(work, vol, len) : error;
 	if (error == 0) {
 		plan_zero_add_logs(work);

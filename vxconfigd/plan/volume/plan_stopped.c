@@ -16,6 +16,7 @@
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
+#include "vxconfigd/plan/volume/plan_zero.h"
 
 int plan_check_has_plex(struct plan_work *work, const Vx__Vol *vol)
 {
@@ -262,6 +263,7 @@ int plan_stopped_set_length(struct plan_work *work, Vx__Vol *vol, const char *te
 	}
 	error = len > PLEXLESS_SECTORS_MAX ? plan_say(work, SIZE_RANGE, text)
 					   : length_check(work, vol, len);
+	error = error ?: plan_zero_choose(work, vol, len);
 	if (error != 0) {
 		return error;
 	}

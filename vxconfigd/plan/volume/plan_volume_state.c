@@ -71,5 +71,7 @@ int plan_volume_set_length(struct plan_work *work)
 	for (size_t i = 0; i < work->request->n_operand && error == 0; i++) {
 		error = length_set(work, work->request->operand[i], text, len);
 	}
-	return error == 0 && work->request->n_attr > 1 ? plan_volume_set(work) : error;
+	return error == 0 && work->request->n_attr > 1u + (work->attrs.init.text != NULL)
+		       ? plan_volume_set(work)
+		       : error;
 }

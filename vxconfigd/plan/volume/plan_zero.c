@@ -10,7 +10,9 @@
 #include "base/model/backup_tags.h"
 #include "base/mutant.h"
 #include "base/proto.h"
+#include "vxconfigd/metadata/record/freed.h"
 #include "vxconfigd/metadata/volume/new_space.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
 
 #define QUICK_PASS_SECTORS (UINT64_C(1) << 21) /* 1 GiB, which any disk writes within seconds */
@@ -98,11 +100,34 @@ static uint64_t whole_gains(const struct plan_work *work, const Vx__Vol *vol)
 	const Vx__Vol *whole = volume_whole(work->after, vol);
 	const Vx__Vol *old = config_vol_rid(work->before, whole->rid);
 
-	if (vol->layered || !volume_is_started(vol) || whole->store != NULL ||
-	    volume_is_cached(vol)) {
+	if (vol->layered || volume_is_empty(vol) || whole->store != NULL || volume_is_cached(vol)) {
 		return 0;
 	}
 	return whole->len - MIN(whole->len, old != NULL ? old->len : 0);
+}
+
+int plan_zero_choose(struct plan_work *work, const Vx__Vol *vol, uint64_t len)
+{
+	const enum layout_init init = (enum layout_init)work->attrs.init.number;
+
+	work->keeps_old_bytes = init == LAYOUT_INIT_ACTIVE || init == LAYOUT_INIT_NONE;
+	work->zeroes_new_space = !work->keeps_old_bytes;
+	if (len <= vol->len || vol->store != NULL || volume_is_empty(vol)) {
+		return 0;
+	}
+	for_each_part (part, work->after, vol) {
+		if (work->keeps_old_bytes &&
+		    part->blank != 0) { /* V116 would zero it all the same. */
+			return plan_say(work, NEW_SPACE_ZEROING, vol->name, plan_group_name(work),
+					vol->name);
+		}
+	}
+
+	const bool is_unasked = init == LAYOUT_INIT_SYNC && !work->flags.force && work->env != NULL;
+
+	return is_unasked && freed_was_cut(vol, work->env->now_s)
+		       ? plan_say(work, GROWTH_ZEROES_CUT, vol->name)
+		       : 0;
 }
 
 static bool plan_zeroes_new_space(const struct plan_work *work)
@@ -237,27 +262,32 @@ int plan_zero_new_space(struct plan_work *work)
 	return error;
 }
 
-static bool logs_are_sound(const struct plan_work *work, const Vx__Vol *old)
+/* Returns false if the first resync cannot end, so that it is no use to wait for it. */
+static bool volume_is_sound(const struct plan_work *work, const Vx__Vol *old)
 {
 	for_each_plex_of (plex, work->before, old) {
-		if (plex->is_log && plex_is_enabled(plex) && plan_disk_missed(work, plex) != NULL) {
+		const bool is_needed =
+			plex->is_log ? plex_is_valid_log(plex) && !plex_is_detached(plex)
+				     : !volume_is_started(old) && plex_is_current(old, plex);
+
+		if (is_needed && plan_disk_missed(work, plex) != NULL) {
 			return false;
 		}
 	}
-	return work->env->setback.count == 0;
+	return work->env->setback.count == 0 && volume_is_startable(work->before, old);
 }
 
 int plan_zero_check_maps(struct plan_work *work)
 {
 	for_each_volume (old, work->before) {
-		if (!volume_zeroes_on_demand(work->before, old) || work->flags.force) {
+		if (!volume_zeroes_on_demand(work->before, old)) {
 			continue;
 		}
 
 		const Vx__Vol *vol = config_vol_rid(work->after, old->rid);
 
-		if (vol != NULL && volume_is_started(vol) && volume_is_started(old) &&
-		    !volume_has_maps(work->after, vol) && logs_are_sound(work, old)) {
+		if (vol != NULL && volume_has_maps(work->before, old) &&
+		    !volume_has_maps(work->after, vol) && volume_is_sound(work, old)) {
 			const char *name = volume_whole(work->before, old)->name;
 
 			return plan_say(work, NEW_SPACE_ZEROING, name, plan_group_name(work), name);

@@ -17,12 +17,14 @@
  */
 bool plan_zero_finish(Vx__Config *config, Vx__Vol *vol, const uint64_t *reported, size_t count);
 
+/* V247: decides what the space holds that the volume gains with that length, or refuses. */
+[[nodiscard]] int plan_zero_choose(struct plan_work *work, const Vx__Vol *vol, uint64_t len);
 /* V245: gives logs to the volumes that gain much space on disks which have to write their zeroes.
  */
 void plan_zero_add_logs(struct plan_work *work);
 /* Records what is to be zeroed of the space that the plan gives volumes. Their maps are final. */
 [[nodiscard]] int plan_zero_new_space(struct plan_work *work);
-/* V243: refuses a change that takes the maps from a volume with blank space, unless it has -f. */
+/* V243: refuses a change that takes the maps from a volume with blank space. */
 [[nodiscard]] int plan_zero_check_maps(struct plan_work *work);
 
 #endif

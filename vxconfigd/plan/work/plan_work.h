@@ -26,6 +26,7 @@ struct plan_work {
 	Vx__Reply *reply;
 	bool spans_sites; /* V143: a new volume also gets space at a site whose disks are all missing. */
 	bool zeroes_new_space; /* V241: the space that volumes gain is to read as zeroes. */
+	bool keeps_old_bytes;  /* V247: a growth leaves it as it is. */
 	bool uses_away_host; /* V196: a new plex has got space on a host that is away. */
 	/* plan_guard(), for a planner that rehearses later steps. Only the planners of verbs have it. */
 	int (*guard)(struct plan_work *work, const struct setback *setback, unsigned int purpose);

@@ -29,7 +29,7 @@ also 'vxplex -g dg1 att new p1 p2' 'record "^v new .*EMPTY 16384 " "^pl p1 new D
 also_refused 'vxvol -g dg1 set len=9m new' 'cannot grow beyond'
 also 'vxvol -g dg1 set len=4m new' 'record "^v new .*EMPTY 8192 "'
 also "vxvol -g dg1 start new && $write_proof/new" 'is_mirrored new; has_data new'
-also 'vxvol -g dg1 stop new && vxvol -g dg1 set len=8m new && vxvol -g dg1 start new' 'is_mirrored new; has_data new'
+also 'vxvol -g dg1 stop new && vxvol -g dg1 set len=8m init=active new && vxvol -g dg1 start new' 'is_mirrored new; has_data new'
 
 # ---- the only plex leaves and returns ----
 given "$write_proof/vol1"
