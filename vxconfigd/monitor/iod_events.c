@@ -8,9 +8,7 @@
 #include <string.h>
 
 #include "base/errors.h"
-#include "base/errors.h"
 #include "base/log.h"
-#include "base/mutant.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
