@@ -94,7 +94,6 @@
 	X(R12_ROUND, CORE, "who said that it goes coordinates nothing any more", NULL) \
 	X(R12_COPIES, CORE, "that nobody is left stands on one copy, as the last write", NULL) \
 	X(R12_LAST, CORE, "of those who leave at the same time one is the last, and says that nobody is left", NULL) \
-	X(R12_EQUAL, CORE, "the last one asks what all said who left since volumes were in use", NULL) \
 	X(R12_JOINER, CORE, "a joiner that gives up after HELLO says so", \
 	  "it costs its fencing") \
 	X(R13_WAIT, CORE, "an abort that is not proven is no word", NULL) \
@@ -230,8 +229,6 @@
 	X(V39_FOLD, "changes of a map that another one writes stay") \
 	X(V40_ALL, "an attach begins with the changes of all maps") \
 	X(V45_RESUME, "what was suspended waits for the load that was told before it goes on") \
-	X(V49_SAID, "who leaves while a volume without a log has something to recover says so") \
-	X(V49_ONCE, "that plexes are equal is believed once") \
 	X(V54_WAITS, "no write ends while an overdue one may land on a plex in use") \
 	X(V54_WINDOW, "a window stays while an overdue copy may land on a plex in use") \
 	X(V54_BUFFER, "the buffer of an overdue transfer is not used again") \
@@ -257,9 +254,6 @@
 	X(V115_HOLE, "a plex that is being attached gets zeroes for unwritten grains") \
 	X(V115_LENGTH, "a detached plex lacks the space that was new or blank") \
 	X(V116_SOURCE, "the source of blank space is zeroed too") \
-	X(V116_READ, "blank space that was read stays as it is") \
-	X(V116_PART, "a blank grain that is discarded in part counts as written") \
-	X(V116_COARSE, "blank space that is copied for a coarse bit counts as written for good") \
 	X(V117_COPY, "a new log plex gets the change maps") \
 	X(V117_CONVERT, "a converted log keeps the changes of its generation") \
 	X(V110_LOG, "change maps end with the last log") \
@@ -292,6 +286,7 @@
 	X(T34_LOG, "its host's log is valid again too") \
 	X(T34_PROOF, "the plex that a waiting volume starts without keeps its fast resync") \
 	X(T30_STOPPED, "the plex of a stopped volume keeps its fast resync too") \
+	X(T31_TURNS, "on a SAN the nodes with mirrors without a log leave in turn") \
 	X(T31_CLOSE, "hosts that stop together close their groups together") \
 	X(T31_LAST, "the last host with disks closes the group, although other nodes stay") \
 	X(T31_CLOSED, "the views of such a stop leave the closed groups alone") \
@@ -606,6 +601,16 @@
 	X(V242_WAIT, "I/O to blank space waits for its zeroes") \
 	X(V241_COARSE, "a growth zeroes the new space under the last coarse bit of the former length") \
 	X(V243_MOVE, "a resize that is aborted leaves the log of a volume with blank space as it was") \
+	X(V242_FENCING, "the only writer zeroes its blank space by itself during a fencing") \
+	X(V243_ERROR, "a write error does not detach the last log of blank space") \
+	X(V243_LAST, "nor does the absence of its disk") \
+	X(V243_ROLLBACK, "a rollback of its disk does") \
+	X(V243_DAMAGE, "a damaged log does not make blank space count as written") \
+	X(V243_LOAD, "a node that can read no log of blank space waits for one") \
+	X(V243_STOPPED, "a stopped volume with blank space does not have its logs written anew") \
+	X(V244_UNDECIDED, "blank space that has lost its maps is not used") \
+	X(V244_IMPORT, "nor is new space after an import that is not trusted") \
+	X(V146_RESTORE, "vxconfigrestore keeps the links only from a backup that is known to be the last") \
 	X(V243_MARKS, "no mark covers blank space that is not zeroed") \
 	X(V244_PLEX, "a pass ends when its volume gets a plex with data") \
 	X(V211_FROZEN, "a suspended volume is flushed") \

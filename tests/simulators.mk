@@ -80,7 +80,7 @@ $(B)/tests/vxsim-mutants: $(SIM_SRC:%.c=$(B)/mutants/%.o) $(L)/libbase.a
 # ---- vxdatasim: the library of volio in a simulated world, with small limits and the mutations ----
 
 DSIM_SRC := $(wildcard tests/datasim/*.c) tests/sim/runner.c base/format/drl_size.c base/format/map_size.c vxconfigd/metadata/snapshot/maps.c vxconfigd/metadata/snapshot/resume.c
-DSIM_WRAP := map_grain_len volconf_make plan_zero_new_space mmap munmap madvise eventfd write close pread pwrite fdatasync qb_log_callsite_get2 qb_log_real_
+DSIM_WRAP := map_grain_len volconf_make mmap munmap madvise eventfd write close pread pwrite fdatasync qb_log_callsite_get2 qb_log_real_
 $(B)/datasim/%.o: %.c $(PB)
 	$(call say,CC,$< (datasim))
 	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -DVX_SMALL_DATA -DVX_MUTANTS -MMD -MP -c -o $@ $<

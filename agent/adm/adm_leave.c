@@ -18,6 +18,7 @@
 #include "base/ipc/leave_words.h"
 #include "base/limits.h"
 #include "base/loop.h"
+#include "base/mutant.h"
 #include "base/paths.h"
 #include "base/proto.h"
 #include "base/text.h"
@@ -195,8 +196,11 @@ static int hang_step(struct wait *wait, const Vx__AdmState *state, enum leave_ha
 	return STEP_WAITS;
 }
 
-/* T31: the last member lets mirrors without a log be stopped. That only saves a recovery. */
-static int last_member_step(struct wait *wait, struct question *question)
+/*
+ * T31: nodes with mirrors without a log leave in turn, and the last one lets those be stopped. That
+ * only saves a recovery, so it is not worth a long wait.
+ */
+static int unlogged_step(struct wait *wait, struct question *question)
 {
 	const bool waits = wait->has_unlogged_mirrors && !wait_is_long(wait) &&
 			   !wait_is_late(wait) && permit_ask(question, wait->reasons) == 0 &&
@@ -212,7 +216,7 @@ static int permit_step(struct wait *wait, const Vx__View *view)
 	const struct leave_advice advice = pacemaker_consult(wait, view, &question);
 
 	if (view->n_member == 1 && advice.starting == NULL) {
-		return last_member_step(wait, &question);
+		return unlogged_step(wait, &question);
 	}
 	if (permit_ask(&question, wait->reasons) == 0) {
 		wait->answered_ms = clock_ms();
@@ -253,6 +257,8 @@ static int leave_step(struct wait *wait)
 		result = hang_step(wait, answer->adm_state, hang);
 	} else if (answer->adm_state->exports) {
 		result = permit_step(wait, answer->adm_state->view);
+	} else if (answer->adm_state->view->n_member == 1 || !LIFE_MUTANT(T31_TURNS)) {
+		result = unlogged_step(wait, &(struct question){ .count = 0 });
 	}
 	proto_free(answer);
 	return result;

@@ -202,6 +202,25 @@ bool sysfs_lies_on_md(const char *dir)
 	return is_on_md(NULL, dir);
 }
 
+static bool is_behind_fabric(void *ctx, const char *dir)
+{
+	char parent[PATH_MAX];
+
+	if (sysfs_parent(dir, parent)) {
+		dir = parent;
+	}
+	/* These are in the paths of iSCSI, Fibre Channel and NVMe over Fabrics. */
+	return strstr(dir, "/session") != NULL || strstr(dir, "/rport-") != NULL ||
+	       strstr(dir, "/nvme-fabrics/") != NULL || sysfs_is_multipath(dir) ||
+	       sysfs_any(dir, "multipath", is_behind_fabric, ctx) ||
+	       sysfs_any(dir, "slaves", is_behind_fabric, ctx);
+}
+
+bool sysfs_lies_in_array(const char *dir)
+{
+	return is_behind_fabric(NULL, dir);
+}
+
 bool sysfs_has_write_cache(const char *dir)
 {
 	char parent[PATH_MAX], mode[32];

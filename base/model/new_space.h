@@ -3,7 +3,7 @@
 #ifndef VX_BASE_MODEL_NEW_SPACE_H
 #define VX_BASE_MODEL_NEW_SPACE_H
 
-#include "vxha.pb-c.h"
+#include "base/format/map_size.h"
 
 /* Returns NULL if the volume has none, or if that counts no more (V244). */
 static inline const Vx__NewSpace *volume_new_space(const Vx__Config *config, const Vx__Vol *vol)
@@ -18,11 +18,11 @@ static inline bool volume_awaits_pass(const Vx__Config *config, const Vx__Vol *v
 	return volume_new_space(config, vol) != NULL && vol->new_space->number != 0;
 }
 
-/* V242: returns true if the volume has blank space, which is zeroed on demand. */
+/* V242: returns true if the volume has blank space. Nobody reads that of a cache or waits for it.
+ */
 static inline bool volume_zeroes_on_demand(const Vx__Config *config, const Vx__Vol *vol)
 {
-	return volume_new_space(config, vol) != NULL && vol->new_space->blank_end != 0 &&
-	       vol->blank != 0;
+	return vol->blank != 0 && vol->store == NULL && volume_has_maps(config, vol);
 }
 
 #endif

@@ -91,7 +91,6 @@ static void view_member_left(struct view_core *core, const struct view_member *m
 		.nid = member->nid,
 		.incarnation = member->incarnation,
 		.how = word != NULL ? word->how : VIEW_LOST,
-		.equal = word != NULL && word->equal,
 	};
 
 	view_leaver_add(core->left, &core->left_count, VX_COUNT_OF(core->left), &leaver);

@@ -41,7 +41,6 @@ struct view_leaver {
 	uint32_t nodeid, nid;
 	uint64_t incarnation;
 	enum view_how how;
-	bool equal;  /* ... cleanly, and so were the plexes of volumes without a log (R12) */
 	bool unfenced; /* R57: it is only shut out of the disks, and may be running */
 	bool is_behind; /* R58: a view without it has settled; does not travel */
 	bool proven; /* off: an installed view says so; does not travel */
@@ -104,7 +103,7 @@ struct view_packet {
 	uint32_t step;
 	int error;
 	enum view_how how;
-	bool upgrade, leaving, ready, equal;
+	bool upgrade, leaving, ready;
 	uint32_t nodeid;
 	uint64_t incarnation;
 	char reason[VX_REASON_MAX];
@@ -178,7 +177,6 @@ struct view_event {
 	bool stops_again;   /* also RING. R30: a stop before this event does not count */
 	uint32_t master;    /* SETMASTER: node id */
 	bool unclean;	    /* LEFT: marks stay, recovery is needed (R12) */
-	bool equal;	    /* LEFT: as in view_leaver */
 	bool io_runs;	    /* STOPPED: vxiod has left some volumes running (R38) */
 	bool upgrade;	    /* RECONF: to the highest protocol of all members */
 	/* RING, QUORUM */
@@ -244,7 +242,6 @@ struct view_effect {
 			bool again; /* asked before: the fencer itself is told */
 		} ask;		    /* ASK_FENCE */
 		enum view_io io;   /* STOP: what may go on */
-		bool equal;	   /* CLOSE: all who left said so */
 		bool apart;	   /* LOOK: the fencer was apart from the others: it asks them first */
 		uint32_t nodeid;   /* ADMIT: who wants to join */
 		uint32_t step;	   /* STEP */

@@ -232,7 +232,6 @@ static void view_coord_gone(struct view_core *core, const struct view_leaver *le
 
 	if (word != NULL) {
 		known.how = word->how;
-		known.equal = word->equal;
 	}
 	view_leaver_add(core->gone, &core->gone_count, VX_COUNT_OF(core->gone), &known);
 }

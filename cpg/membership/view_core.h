@@ -180,7 +180,6 @@ struct view_core {
 	uint32_t ready[VX_NODES_MAX]; /* members of this view that are, in the order of the stream */
 	size_t ready_count;
 	bool leave_unclean; /* as LEAVE(aborted), for what this node wrote needs recovery */
-	bool leave_equal;   /* plexes of volumes without a log do not differ */
 	char reason[VX_REASON_MAX];
 };
 

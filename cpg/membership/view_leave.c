@@ -101,7 +101,6 @@ static void view_leave_say(struct view_core *core, struct view_effects *fx)
 	struct view_packet *packet = view_fx_send(core, fx, VP_LEAVE);
 
 	packet->how = core->leave_unclean ? VIEW_ABORTED : VIEW_CLEAN;
-	packet->equal = core->leave_equal;
 	packet->incarnation = core->self.incarnation;
 	memcpy(packet->reason, core->reason, sizeof(packet->reason));
 	core->leave_said = true;
@@ -166,17 +165,6 @@ static bool view_leave_is_alone(const struct view_core *core)
 	return core->open && core->view.member_count == 1;
 }
 
-/* R12: what this node says of plexes without a log, and all who left since a view that ran with volumes. */
-static bool view_left_equal(const struct view_core *core)
-{
-	bool equal = core->leave_equal;
-
-	for (size_t i = 0; i < core->left_count && !MUTANT(R12_EQUAL); i++) {
-		equal = equal && core->left[i].how == VIEW_CLEAN && core->left[i].equal;
-	}
-	return equal;
-}
-
 /* R12: not while it may be the master of a view that does not run yet. */
 static bool view_leave_may(const struct view_core *core)
 {
@@ -203,11 +191,7 @@ void view_leave_try(struct view_core *core, struct view_effects *fx)
 		if (view_leave_is_alone(core)) {
 			core->leave_closes = true;
 			core->leave_token = view_token(core);
-
-			struct view_effect *effect = view_fx(fx, FX_CLOSE);
-
-			effect->token = core->leave_token;
-			effect->u.equal = view_left_equal(core);
+			view_fx(fx, FX_CLOSE)->token = core->leave_token;
 			return;
 		}
 	}
@@ -276,7 +260,6 @@ void view_on_left(struct view_core *core, const struct view_event *event, struct
 	}
 	core->leave_ready = true;
 	core->leave_unclean = event->unclean;
-	core->leave_equal = event->equal && !event->unclean;
 	view_leaving_tell(core, fx);
 }
 
@@ -316,7 +299,6 @@ void view_on_leave_packet(struct view_core *core, const struct view_packet *pack
 {
 	struct view_leaver word = { .nodeid = packet->from,
 				    .incarnation = packet->incarnation,
-				    .equal = packet->equal,
 				    .how = packet->how };
 
 	if ((uint32_t)packet->incarnation != packet->pid) {

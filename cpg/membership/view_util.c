@@ -176,7 +176,6 @@ static void view_leaver_merge(struct view_leaver *to, const struct view_leaver *
 	to->proven = !to_open && !from_open;
 	to->unfenced = to->unfenced || from->unfenced;
 	to->how = view_how_worse(to->how, from->how);
-	to->equal = to->equal && from->equal;
 }
 
 /* Adds or keeps; a word of the node itself (clean, aborted) is better than "lost". */
@@ -188,7 +187,6 @@ void view_leaver_add(struct view_leaver *list, size_t *count, size_t max,
 		    list[i].incarnation == leaver->incarnation) {
 			if (list[i].how == VIEW_LOST) {
 				list[i].how = leaver->how;
-				list[i].equal = leaver->equal;
 			}
 			list[i].proven = list[i].proven || leaver->proven;
 			return;

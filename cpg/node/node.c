@@ -305,25 +305,24 @@ static void fx_ask_fence(struct node *node, uint32_t nodeid, bool again)
 }
 
 const struct node_ask node_ask_abort = {
-	VX__STEP__STEP_ABORT, VE_ABORTED, true, true, "abort", 0, false,
+	VX__STEP__STEP_ABORT, VE_ABORTED, true, true, "abort", 0,
 };
 
 /* Effects that are questions to local clients. */
 static void fx_ask(struct node *node, const struct view_effect *effect)
 {
 	static const struct node_ask ask[] = {
-		[FX_PRESTOP] = { VX__STEP__STEP_STOP, VE_PRESTOPPED, false, true, "prestop", 0, false },
-		[FX_SURVEY] = { VX__STEP__STEP_SURVEY, VE_SURVEYED, false, true, "", 0, false },
-		[FX_CLAIM] = { VX__STEP__STEP_CLAIM, VE_CLAIMED, false, true, "", 0, false },
-		[FX_LEAVE_LOCAL] = { VX__STEP__STEP_LEAVE, VE_LEFT, true, false, "", 0, false },
-		[FX_LEAVE_CANCEL] = { VX__STEP__STEP_LEAVE_CANCEL, VE_LEFT, true, false, "", 0, false },
-		[FX_CLOSE] = { VX__STEP__STEP_CLOSE, VE_CLOSED, false, true, "", 0, false },
+		[FX_PRESTOP] = { VX__STEP__STEP_STOP, VE_PRESTOPPED, false, true, "prestop", 0 },
+		[FX_SURVEY] = { VX__STEP__STEP_SURVEY, VE_SURVEYED, false, true, "", 0 },
+		[FX_CLAIM] = { VX__STEP__STEP_CLAIM, VE_CLAIMED, false, true, "", 0 },
+		[FX_LEAVE_LOCAL] = { VX__STEP__STEP_LEAVE, VE_LEFT, true, false, "", 0 },
+		[FX_LEAVE_CANCEL] = { VX__STEP__STEP_LEAVE_CANCEL, VE_LEFT, true, false, "", 0 },
+		[FX_CLOSE] = { VX__STEP__STEP_CLOSE, VE_CLOSED, false, true, "", 0 },
 	};
 
 	struct node_ask asked = ask[effect->type];
 
 	asked.master = effect->type == FX_PRESTOP ? effect->u.master : 0;
-	asked.equal = effect->type == FX_CLOSE && effect->u.equal;
 	node_work_start(node, &asked, effect->token,
 			effect->type == FX_CLAIM ? effect->u.view : NULL);
 }
@@ -357,7 +356,7 @@ static void fx_step(struct node *node, const struct view_effect *effect)
 	enum step step = (enum step)effect->u.step;
 	bool uses_iod = step_uses_iod(step) || (step == STEP_ROLE && node->exports.is_in_use); /* R31 */
 	const struct node_ask ask = {
-		(Vx__Step)step, VE_STEPPED, uses_iod, step_uses_configd(step), "", 0, false,
+		(Vx__Step)step, VE_STEPPED, uses_iod, step_uses_configd(step), "", 0,
 	};
 
 	node_fault_step(step);

@@ -41,7 +41,6 @@ struct node_ask {
 	bool iod, configd; /* who is asked */
 	const char *reason;
 	uint32_t master; /* prestop: who is to become master (R19); 0: no switch */
-	bool equal;	 /* close: all who left said so (R12) */
 };
 
 /* Something that local clients were asked to do; its end becomes an event of the core. */
@@ -55,7 +54,7 @@ struct node_work {
 	char reason[VX_REASON_MAX];
 	char progress[VX_REASON_MAX];
 	uint64_t max_epoch;
-	bool unclean, equal, io_runs, can_shut_out;
+	bool unclean, io_runs, can_shut_out;
 	enum view_io io; /* stop: what may go on (R38) */
 	struct view_member durable[VX_NODES_MAX];
 	size_t durable_count;

@@ -51,7 +51,6 @@ static void work_end(struct node_work *work)
 				    .reason = ended.reason[0] != '\0' ? ended.reason : NULL,
 				    .max_epoch = ended.max_epoch,
 				    .unclean = ended.unclean,
-				    .equal = ended.equal,
 				    .io_runs = ended.io_runs,
 				    .can_shut_out = ended.can_shut_out && node_io_allowed(node) != VIEW_IO_NONE,
 				    .durable = ended.durable,
@@ -210,7 +209,6 @@ static void work_send(struct node_work *work, enum node_client client)
 	run.view = words;
 	run.reason = (char *)(uintptr_t)work->ask.reason;
 	run.master = work->ask.master;
-	run.equal = work->ask.equal;
 	run.io_scope = (Vx__IoScope)work->io;
 	run.look = work->look;
 	msg.body_case = VX__IPC__BODY_STEP_RUN;
@@ -315,7 +313,7 @@ void node_work_start(struct node *node, const struct node_ask *ask, uint64_t tok
 void node_work_stop(struct node *node, uint64_t token, enum view_io io)
 {
 	static const struct node_ask ask = {
-		VX__STEP__STEP_STOP, VE_STOPPED, true, true, "", 0, false,
+		VX__STEP__STEP_STOP, VE_STOPPED, true, true, "", 0,
 	};
 
 	work_start(node, &ask, token, NULL, NULL, io);
@@ -324,7 +322,7 @@ void node_work_stop(struct node *node, uint64_t token, enum view_io io)
 void node_work_admit(struct node *node, uint64_t token, const Vx__Look *look)
 {
 	static const struct node_ask ask = {
-		VX__STEP__STEP_ADMIT, VE_ADMITTED, false, true, "", 0, false,
+		VX__STEP__STEP_ADMIT, VE_ADMITTED, false, true, "", 0,
 	};
 
 	work_start(node, &ask, token, NULL, look, VIEW_IO_NONE);
@@ -385,7 +383,6 @@ void node_work_ack(struct node *node, enum node_client client, const Vx__StepAck
 		work->unclean = work->unclean || ack->unclean;
 		work->io_runs = work->io_runs || ack->io_runs;
 		work->can_shut_out = work->can_shut_out || ack->can_shut_out;
-		work->equal = work->equal || ack->equal; /* only vxiod says it */
 		work_take_durable(work, ack);
 		if (ack->look != NULL && work->look == NULL) {
 			work->look = proto_clone(ack->look);

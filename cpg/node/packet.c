@@ -76,7 +76,7 @@ int packet_decode(const void *data, size_t length, Vx__Cpg **out_msg)
 #define COPY(field) to->field = from->field;
 #define MEMBER_FIELDS(X) X(nodeid) X(nid) X(incarnation) X(joined_epoch) X(preference) \
 	X(proto_min) X(proto_max) X(leaving) X(claims)
-#define LEAVER_FIELDS(X) X(nodeid) X(nid) X(incarnation) X(equal) X(unfenced)
+#define LEAVER_FIELDS(X) X(nodeid) X(nid) X(incarnation) X(unfenced)
 #define VIEW_FIELDS(X) X(epoch) X(master) X(protocol) X(cold) X(unfolded) X(provisional) X(outnumbered)
 #define HELLO_FIELDS(X) X(round) X(coordinator) X(member) X(let_go) X(ran) X(last_epoch) X(protocol) X(watched) X(io_runs)
 
@@ -198,7 +198,6 @@ int packet_to_view(const Vx__Cpg *msg, uint32_t from, uint32_t pid, struct view_
 	case VX__CPG__BODY_LEAVE:
 		to->type = VP_LEAVE;
 		to->incarnation = msg->leave->incarnation;
-		to->equal = msg->leave->equal;
 		reason_from(msg->leave->reason, to);
 		return how_from(msg->leave->how, &to->how);
 	case VX__CPG__BODY_REFUSE:
@@ -359,7 +358,6 @@ static void body_to(const struct view_packet *from, struct packet_parts *parts)
 		PARTS_BODY(parts, leave, leave, LEAVE)->reason = reason;
 		parts->body.leave.how = (Vx__LeaveHow)from->how;
 		parts->body.leave.incarnation = from->incarnation;
-		parts->body.leave.equal = from->equal;
 		return;
 	case VP_REFUSE:
 		PARTS_BODY(parts, refuse, refuse, REFUSE)->reason = reason;

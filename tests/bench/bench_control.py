@@ -102,7 +102,7 @@ def measure_round(lab, number):
     figures = {"cpg": bench_lab.measure_cpg(lab), "write": measure_writes(lab), "cpu": -daemons_cpu_us(lab),
                "idle": load(lab, CHANGES, "vxvol", "set", "comment=%", "s1")}
     figures["cpu"] = (figures["cpu"] + daemons_cpu_us(lab)) / CHANGES
-    make_volumes(lab, "m", DETACHES, "layout=mirror", "nmirror=2", "init=active")
+    make_volumes(lab, "m", DETACHES, "layout=mirror,nolog", "nmirror=2", "init=active")
     figures["used"] = load(lab, DETACHES, "vxplex", "det", "m%-02")
     remove_volumes(lab, "m", DETACHES)
     figures["query"] = statistics.median(lab.timed_us("a", ["vxdctl", "-c", "mode"], COMMANDS))
@@ -159,7 +159,7 @@ def measure_group_sizes(lab, rounds):
     figures, made = {}, 0
     for volumes in GROUP_SIZES:
         say(f"small changes among {volumes} volumes")
-        load(lab, (volumes - made) // MAKERS, "vxassist", "make", f"v{volumes}.%", "128k", "layout=mirror", "nmirror=2",
+        load(lab, (volumes - made) // MAKERS, "vxassist", "make", f"v{volumes}.%", "128k", "layout=mirror,nolog", "nmirror=2",
              "logtype=none", "init=active", clients=MAKERS)
         change = ("vxvol", "set", "comment=%", f"v{volumes}.{(volumes - made) // 2}")
         load(lab, CHANGES, *change)  # The history of outcomes fills, and the new devices appear.

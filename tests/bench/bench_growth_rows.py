@@ -115,7 +115,7 @@ SCENARIOS = {
         "vxtune", "vxvmconvert", "vradmin")),
     "volume": f"""
         among vxassist @ make t 1m d3
-        among vxassist @ mirror t d4
+        among vxassist @ mirror t layout=nolog d4
         among vxassist @ addlog t
         among vxassist @ growto t 2m
         among vxassist @ growby t 1m
@@ -171,7 +171,7 @@ SCENARIOS = {
         among vxunreloc @ d3 ?
     """,
     "relayout": f"""
-        do vxassist @ make t 1m layout=mirror-stripe ncol=2
+        do vxassist @ make t 1m layout=mirror-stripe,nolog ncol=2
         among vxassist @ convert t layout=stripe-mirror
         do vxedit @ -rf rm t; vxassist @ make t 1m d3
         among vxassist @ relayout t layout=stripe ncol=2 d3 d4

@@ -218,7 +218,7 @@ def measure_used(lab, folder):
     for number in range(DETACHES):
         volume = f"used{number}"
         device = f"/dev/vx/rdsk/{GROUP}/{volume}"
-        lab.run("a", "vxassist", "-g", GROUP, "make", volume, "8m", "layout=mirror", "nmirror=2")
+        lab.run("a", "vxassist", "-g", GROUP, "make", volume, "8m", "layout=mirror,nolog", "nmirror=2")
         lab.wait(f"{volume} is there", 60, lambda: lab.run("b", "sh", "-c", f"stat -c %s {device}", check=False).strip()
                  == str(8 << 20))
         writer = lab.start("b", lab.tool("stamp"), "write", device, "--volume", volume, "--node", "b", "--count",

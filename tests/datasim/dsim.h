@@ -233,8 +233,6 @@ void configd_take_over(uint64_t epoch, uint32_t members, uint32_t joiners, uint3
 /* The disks are looked at again: who runs without one that is seen now is told of it (V48). */
 void configd_look(void);
 void configd_forget(uint32_t node); /* its vxiod has nothing any more */
-/* It was the last one; equal: so were the plexes, as all have said who left (V49). */
-void configd_ends(uint32_t node, bool equal);
 void configd_closed(void);	    /* the view */
 bool configd_may_stop(void);	    /* nothing is being committed (R9) */
 void configd_make_volume(void);
@@ -262,14 +260,6 @@ void call_answered(const Vx__Ipc *msg);
 void call_forget(uint32_t node); /* nobody waits for the answers any more */
 /* Is there no answer yet, or has it let go of its volumes before it was asked? */
 bool call_is_behind(uint32_t node);
-
-/* ---- dsim_end.c: all have left ---- */
-
-void end_init(void);
-/* said: the plexes were equal, of the content that the last one was told (NULL: none). */
-void end_note(bool said, const Vx__Config *told, const Vx__Config *now);
-/* Do the copies say so? Once: the next view writes them. */
-bool end_was_equal(const Vx__Config *config);
 
 /* ---- dsim_detach.c ---- */
 
@@ -302,12 +292,12 @@ void check_config(void);				 /* it changed */
 void check_landed(uint32_t disk, uint64_t offset, uint64_t length); /* bytes changed there, or were flushed */
 void check_seen(void);	/* ... in a view with joiners */
 void check_plex_failed(uint64_t rid); /* A node has reported a write error. */
+/* V243: a damaged log of blank space counts as one that cannot be written (V15). */
+void check_log_is_spoilt(void);
 void check_event(void);
 void check_end(void);
 /* Is there a map of a log? */
 bool check_is_map(uint32_t disk, uint64_t offset);
-/* The vxiods are told that plexes without a log do not differ. */
-void check_told_equal(void);
 /* Are the plexes that are read equal, and nothing marked? */
 bool check_is_equal(void);
 /* What a plex has in a sector of the volume. */

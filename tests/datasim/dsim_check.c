@@ -264,7 +264,7 @@ void check_seen(void)
 	for (uint32_t i = 0; i < c.conf->disks; i++) {
 		if (!disk_is_good((uint32_t)c.conf->disk[i]->fd)) {
 			hit |= volconf_plexes_on(c.conf, i);
-			gone = true;
+			gone |= hit != 0 || c.conf->maps.blank == 0; /* V243 keeps the last logs of blank space. */
 		}
 	}
 	if (gone && (bits_lowest(c.conf->plexes) & ~hit) != 0) {
@@ -438,6 +438,11 @@ static bool log_has_hung(uint32_t log)
 	return false;
 }
 
+void check_log_is_spoilt(void)
+{
+	c.unlogged = c.differs | c.may;
+}
+
 static void check_failing_logs(void)
 {
 	c.unlogged &= c.differs | c.may;
@@ -474,16 +479,6 @@ void check_event(void)
 	}
 	check_known();
 	maps_check();
-}
-
-void check_told_equal(void)
-{
-	bool known = c.conf != NULL && c.conf->logs == 0 && !c.conf->is_new;
-
-	if (known && (c.differs | c.may) != 0) {
-		dsim_fail("EQUAL region %d %s, although all had left in order", region_first(c.differs | c.may),
-			  c.differs != 0 ? "differs" : "was not flushed");
-	}
 }
 
 bool check_is_equal(void)

@@ -19,7 +19,6 @@
 struct leaver {
 	uint32_t node, nid;
 	Vx__LeaveHow how;
-	bool equal;
 };
 
 static struct {
@@ -438,29 +437,15 @@ void clustd_switch(uint32_t node)
 	}
 }
 
-/* R12: who left last says on the copies that nobody is left, and what all have said of the plexes. */
-static void all_have_left(uint32_t last)
-{
-	bool equal = true;
-
-	for (size_t i = 0; i < c.leavers; i++) {
-		equal = equal && c.leaver[i].how == VX__LEAVE_HOW__LEFT_CLEAN && c.leaver[i].equal;
-	}
-	configd_ends(last, equal);
-}
-
 /* It is a member no more; others go on without it. */
-static void member_leaves(uint32_t node, Vx__LeaveHow how, bool equal)
+static void member_leaves(uint32_t node, Vx__LeaveHow how)
 {
 	bool was_member = clustd_is_member(node);
 
 	if (was_member) {
-		c.leaver[c.leavers++] = (struct leaver){ node, c.nid[node], how, equal };
+		c.leaver[c.leavers++] = (struct leaver){ node, c.nid[node], how };
 	}
 	c.members &= ~BIT(node);
-	if (was_member && c.members == 0 && how == VX__LEAVE_HOW__LEFT_CLEAN) {
-		all_have_left(node);
-	}
 	c.fresh &= ~BIT(node);
 	c.leaving &= ~BIT(node);
 	c.aborting &= ~BIT(node);
@@ -497,7 +482,7 @@ static void node_is_missed(void *ctx, uint64_t node)
 {
 	(void)ctx;
 	c.io_runs |= dsim.options.seed / 4 % 2 == 1 && clustd_is_settled();
-	member_leaves((uint32_t)node, VX__LEAVE_HOW__LEFT_LOST, false);
+	member_leaves((uint32_t)node, VX__LEAVE_HOW__LEFT_LOST);
 }
 
 static void node_is_switched_off(void *ctx, uint64_t node)
@@ -561,7 +546,7 @@ static void node_comes_back(void *ctx, uint64_t arg)
 	}
 }
 
-static void member_has_left(uint32_t node, Vx__LeaveHow how, bool equal)
+static void member_has_left(uint32_t node, Vx__LeaveHow how)
 {
 	bool others = (c.leaving & ~BIT(node)) != 0; /* they want to leave, too */
 	Vx__Registered registered = VX__REGISTERED__INIT;
@@ -572,7 +557,7 @@ static void member_has_left(uint32_t node, Vx__LeaveHow how, bool equal)
 	msg.body_case = VX__IPC__BODY_REGISTERED;
 	msg.registered = &registered;
 	link_clustd(node, &msg);
-	member_leaves(node, how, equal);
+	member_leaves(node, how);
 	dsim_later(dsim_delay(others ? DSIM_S : DSIM_MS, 3 * DSIM_S), node, node_comes_back, NULL, 0);
 }
 
@@ -585,11 +570,11 @@ static void clustd_on_ack(uint32_t node, const Vx__StepAck *ack)
 	}
 	if (ack->step == VX__STEP__STEP_LEAVE && ack->serial == c.leave_serial) {
 		member_has_left(node, ack->unclean ? VX__LEAVE_HOW__LEFT_ABORTED :
-						     VX__LEAVE_HOW__LEFT_CLEAN, ack->equal);
+						     VX__LEAVE_HOW__LEFT_CLEAN);
 		return;
 	}
 	if (ack->step == VX__STEP__STEP_ABORT && ack->serial == c.leave_serial) {
-		member_has_left(node, VX__LEAVE_HOW__LEFT_ABORTED, false);
+		member_has_left(node, VX__LEAVE_HOW__LEFT_ABORTED);
 		return;
 	}
 	if (ack->serial != c.serial || (c.waits & BIT(node)) == 0) {

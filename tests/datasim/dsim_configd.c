@@ -31,6 +31,7 @@ struct want {
 	char command[100]; /* "": */
 	uint64_t plex_rid; /* it failed, */
 	uint32_t node;	   /* for this one, */
+	bool is_spoilt;	   /* or for all, because it is a damaged log (V243), */
 	uint64_t attach[VX_PLEXES_MAX];
 	size_t attaches;   /* or these have ended, */
 	uint64_t verified; /* or that comparison */
@@ -54,7 +55,6 @@ static struct {
 	uint32_t formats; /* logs that were written */
 	bool closed, taking_over; /* the view; step 4 of the next one */
 	uint32_t members, master;
-	bool equal; /* the vxiods are told so (V49) */
 } c;
 
 const Vx__Config *configd_config(void)
@@ -83,7 +83,6 @@ void configd_init(void)
 	proto_free(c.after);
 	memset(&c, 0, sizeof(c));
 	call_init();
-	end_init();
 	detach_init();
 	c.s = sample_create(DSIM_DISKS_MAX);
 	sample_do(c.s, "vxdg -s init data d0=dev0 d1=dev1 d2=dev2 d3=dev3 d4=dev4");
@@ -140,7 +139,6 @@ static void load_whole(uint32_t node, bool first,
 
 	load.config = c.s->config;
 	load.first = first;
-	load.equal = c.equal;
 	load.force = true;
 	load.activation = first ? VX__ACTIVATION__ACT_OFF : VX__ACTIVATION__ACT_SW;
 	load.n_path = c.disks[node] = configd_paths(&load.path);
@@ -410,7 +408,7 @@ static bool want_plan(const struct want *want, struct plan **out_plan)
 		return true;
 	}
 	if (want->plex_rid != 0) {
-		if (detach_is_local(want->node, want->plex_rid)) {
+		if (!want->is_spoilt && detach_is_local(want->node, want->plex_rid)) {
 			detach_stays(want->node, volume);
 			return false;
 		}
@@ -508,8 +506,12 @@ void configd_on_message(uint32_t node, const Vx__Ipc *msg)
 	} else if (msg->body_case == VX__IPC__BODY_IOD_PLEX_ERROR && msg->iod_plex_error->write) {
 		want.plex_rid = msg->iod_plex_error->plex_rid;
 		want.node = node;
+		want.is_spoilt = msg->iod_plex_error->error == -VX_E_CORRUPT;
 		detach_note(node, want.plex_rid);
 		check_plex_failed(want.plex_rid);
+		if (want.is_spoilt) {
+			check_log_is_spoilt();
+		}
 		want_add(&want);
 	} else if (msg->body_case == VX__IPC__BODY_IOD_SYNCED) {
 		const Vx__IodSynced *event = msg->iod_synced;
@@ -549,11 +551,6 @@ void configd_forget(uint32_t node)
 		configd_resume(node);
 	}
 	c.suspended &= ~BIT(node);
-}
-
-void configd_ends(uint32_t node, bool equal)
-{
-	end_note(equal && c.phase == TXN_IDLE && !call_is_behind(node), c.told[node], c.s->config);
 }
 
 static void take_over_loaded(uint32_t node, int error, const char *reason)
@@ -630,7 +627,6 @@ void configd_take_over(uint64_t epoch, uint32_t members, uint32_t joiners, uint3
 	if (joiners != 0) {
 		check_seen();
 	}
-	c.equal = end_was_equal(config) && c.loaded == 0;
 	/* by then all vxiods have their view: steps 3 and 4 take their time */
 	dsim_later(dsim_delay(5 * DSIM_MS, 10 * DSIM_MS), 0, take_over_stored, NULL, c.round);
 }

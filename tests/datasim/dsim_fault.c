@@ -245,7 +245,7 @@ static void fault_do(const struct dsim_fault *fault)
 		if (how % 3 == 0) {
 			configd_command("vxplex -g data -o rm dis %s", fault_plex(how / 3, false));
 		} else {
-			configd_command("vxassist -g data %s v", how % 3 == 1 ? "mirror" : "addlog");
+			configd_command("vxassist -g data %s", how % 3 == 1 ? "mirror v layout=nolog" : "addlog v nlog=1");
 		}
 		return;
 	case FAULT_UPGRADE:
@@ -282,6 +282,10 @@ static void heal_look(void *ctx, uint64_t tries)
 	}
 	if (all_here && configd_is_idle() && configd_config()->n_vol > 0 &&
 	    !volume_is_whole() && tries % 10 == 0) {
+		if (tries > 100 && configd_config()->vol[0]->blank != 0 && configd_config()->vol[0]->kstate != VX__KSTATE__KS_ENABLED) {
+			configd_command("vxassist -g data -f remove log v nlog=0"); /* V243: they are damaged. */
+		}
+		configd_command("vxvol -g data init active v"); /* V244: this vxconfigd detaches a last log too. */
 		configd_command("vxvol -g data start v");
 		configd_command("vxtask resume v");
 		configd_command("vxrecover -g data -o fmr recover v");

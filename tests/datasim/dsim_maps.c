@@ -39,16 +39,6 @@ uint64_t __wrap_map_grain_len(uint64_t)
 	return MAP_GRAIN_SECTORS << (dsim.options.seed % 3 == 0);
 }
 
-struct plan_work;
-int __real_plan_zero_new_space(struct plan_work *work);
-int __wrap_plan_zero_new_space(struct plan_work *work);
-
-/* Half of the seeds play new space as release 0.5.0 has stored it, which follows V116 alone. */
-int __wrap_plan_zero_new_space(struct plan_work *work)
-{
-	return dsim.options.seed / 2 % 2 == 0 ? __real_plan_zero_new_space(work) : 0;
-}
-
 typeof(volconf_make) __real_volconf_make, __wrap_volconf_make;
 
 /* Most seeds leave writes in the caches, as on the disks of a node's own host (V191). */

@@ -64,9 +64,6 @@ static uint32_t mutant_kinds(enum mutant mutant)
 		return BIT(FAULT_LOG) | BIT(FAULT_ATTACH) | BIT(FAULT_DISK_READS);
 	case MUTANT_V35_CLEAN:
 		return BIT(FAULT_STOP_VOLUME);
-	case MUTANT_V49_SAID:
-	case MUTANT_V49_ONCE:
-		return BIT(FAULT_LEAVE_ALL) | BIT(FAULT_CRASH) | BIT(FAULT_CRASH_ALL) | BIT(FAULT_LOG);
 	case MUTANT_V54_WAITS:
 	case MUTANT_V54_BUFFER:
 	case MUTANT_V54_SETTLED:
@@ -100,8 +97,6 @@ static uint32_t mutant_kinds(enum mutant mutant)
 		       (mutant == MUTANT_V120_AHEAD ? BIT(FAULT_LEAVE_ALL) : 0);
 	case MUTANT_V110_LOG:
 		return BIT(FAULT_DETACH) | BIT(FAULT_LOG);
-	case MUTANT_V116_COARSE:
-		return BIT(FAULT_GROW) | BIT(FAULT_LEAVE) | BIT(FAULT_PAUSE);
 	case MUTANT_V14_UNION:
 	case MUTANT_V178_KEEP:
 		return MERGE_KINDS;

@@ -12,7 +12,7 @@
 void configd_make_volume(void)
 {
 	uint32_t logs = dsim_chance(20) ? 0 : 1 + (uint32_t)dsim_below(2);
-	char log[40] = "";
+	char log[40] = " logtype=none";
 
 	if (logs > 0) {
 		snprintf(log, sizeof(log), " logtype=drl nlog=%u", logs);

@@ -153,9 +153,6 @@ WRAP(void, drl_disk_tell_damage, const struct drl_disk *log)
 	if (log->corrupt && faults.happened != 0) {
 		writes_of(log->conf->rid)->has_damaged_log = true;
 	}
-	if (log->corrupt && log->failed == bits_lowest(log->conf->logs)) {
-		model_on_unreadable_logs(log->conf->rid);
-	}
 	__real_drl_disk_tell_damage(log);
 }
 
@@ -330,12 +327,12 @@ static void attach_check(const struct volconf *conf, const struct volconf_plex *
 	}
 }
 
-/* T31 spares mirrors without a log, except those of snapshots. On a SAN, V49 only tries to. */
+/* T31 spares mirrors without a log, except those of snapshots. */
 static bool recovery_is_expected(const Vx__Config *config, const struct volconf *conf)
 {
 	const Vx__Vol *vol = volume_whole(config, config_vol_rid(config, conf->rid));
 
-	return conf->logs == 0 && (!config->dg->fss || vol->store != NULL || vol->link != NULL);
+	return conf->logs == 0 && (vol->store != NULL || vol->link != NULL);
 }
 
 static void crash_recovery_check(const struct volconf *conf, uint64_t region)

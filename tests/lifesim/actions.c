@@ -11,8 +11,8 @@
 #define BACKGROUND "{||-b|-b -o slow=300,iosize=256k}"
 #define SLOWLY "-b -o slow=700,iosize=256k"
 #define LAYOUT \
-	"{|logtype=drl|layout=mirror|layout=mirror logtype=drl|layout=mirror logtype=drl|" \
-	"layout=mirror nmirror=3 logtype=drl|layout=stripe ncol=2|layout=mirror-stripe ncol=2|" \
+	"{|logtype=drl|layout=mirror,nolog|layout=mirror|layout=mirror logtype=drl|" \
+	"layout=mirror nmirror=3|layout=stripe ncol=2|layout=mirror-stripe,nolog ncol=2|" \
 	"layout=stripe-mirror ncol=2 logtype=drl|layout=concat-mirror logtype=drl}"
 #define SHAPE \
 	"{layout=concat|layout=stripe|layout=stripe ncol=2|ncol=+1|ncol=-1|stripeunit=24k|" \
@@ -45,6 +45,7 @@ static const struct action written[] = {
 	{ "vxvol rdpol", 1, "vxvol rdpol {round %V|select %V|prefer %V %P}", 0 },
 	{ "vxassist settag,vxassist replacetag,vxassist removetag", 1,
 	  "vxassist settag %V %N=1; vxassist replacetag %V %N t; vxassist removetag %V t", 0 },
+	{ "vxvol init", 1, "vxvol init active %V", IS_RARE },
 	{ "vxvol start", 3, "vxvol start %V", 0 },
 	{ "vxvol stopall,vxvol startall", 1, "vxvol stopall; vxvol startall", 0 },
 	{ "vxvol maint", 1, "vxvol maint %V", IS_REFUSED },
@@ -53,7 +54,7 @@ static const struct action written[] = {
 	{ "vxassist mirror", 5, "vxassist " BACKGROUND " mirror %V", 0 },
 	{ "vxassist remove", 2, "vxassist remove mirror %V", DROPS_ONE },
 	{ "vxassist remove", 3, "vxassist remove mirror %V nmirror=2", KEEPS_TWO },
-	{ "vxassist addlog", 2, "vxassist addlog %V", 0 },
+	{ "vxassist addlog", 2, "vxassist addlog %V {|nlog=1}", 0 },
 	{ "vxassist remove", 1, "vxassist remove log %V", 0 },
 	{ "vxplex det", 3, "vxplex det %P", DROPS_ONE },
 	{ "vxplex att", 4, "vxplex " BACKGROUND " att %V %Q", 0 },

@@ -223,6 +223,7 @@ static void split_check_refusal(struct host *host)
 	if (shell_wait(job, RETURN_LIMIT_US) == 0 &&
 	    strstr(job->output, "forced imports:  0") != NULL &&
 	    strstr(job->output, "forced imports:  1") != NULL &&
+	    strstr(job->output, "forced imports:  2") == NULL && /* That is the choice. */
 	    strstr(job->output, "(imported)") == NULL) { /* A host resumes the side that it runs. */
 		const int status = shell_run(host, "vxdg -o degraded import data");
 

@@ -18,7 +18,6 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/tally.h"
-#include "tests/lifesim/write_cache.h"
 #include "vxconfigd/metadata/record/record.h"
 
 #define REQUEST_BLOCKS (VX_IO_BYTES / VX_BLOCK)
@@ -231,9 +230,6 @@ static int range_transfer(const struct access *range)
 	/* A discard takes no sector off the list of the lost ones, so it stays in doubt then. */
 	if (error == 0 && range->kind == IO_FLUSH) {
 		model_flush(volume, began_us);
-	} else if (range->kind == IO_FLUSH && write_cache_was_lost()) {
-		/* V191: the error has told the application that its last writes may be lost. */
-		model_lose_unflushed(volume, world.running->host);
 	} else if (error == 0 && generation == volume->generation &&
 		   (range->kind != IO_DISCARD || !faults.has_lost_sector)) {
 		range_succeed(range, stamp, io.data);

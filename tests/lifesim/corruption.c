@@ -154,6 +154,16 @@ void corruption_play_roll_back(const struct step *step)
 	(void)admin_await_group(RETURN_LIMIT_US / 2);
 }
 
+void corruption_play_roll_back_saved(const struct step *step)
+{
+	for (unsigned int i = 0; i < san.disk_count; i++) {
+		/* A site would keep the disk as its point in time. */
+		if ((step->disks >> i & 1) != 0 && !san.disk[i].dead && !player_has(WITH_SITES)) {
+			disk_roll_back(&san.disk[i], false);
+		}
+	}
+}
+
 /* ---- decay (V113, V174) ---- */
 
 static const Vx__Plex *plex_pick(const struct model_volume *volume)

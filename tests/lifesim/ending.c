@@ -221,6 +221,7 @@ void ending_play_finish(const struct step *)
 	}
 	applications_stop();
 	restore_choose_plexes(admin.host, admin.config);
+	restore_accept_new_space(admin.host);
 	if (!end_wait_for_redundancy() || !end_wait_for_relayouts()) {
 		return;
 	}

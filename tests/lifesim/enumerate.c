@@ -40,7 +40,8 @@ static size_t cases_find(const struct shape *shape, struct trouble_case *cases)
 
 	for (const struct trouble *at = troubles; at < troubles + trouble_count; at++) {
 		const bool has_host = at->target == ON_HOST || at->target == ON_PATH;
-		const bool has_disk = at->target == ON_DISK || at->target == ON_PATH;
+		const bool has_disk =
+			at->target == ON_DISK || at->target == ON_LUN || at->target == ON_PATH;
 		const unsigned int hosts = has_host ? (unsigned int)script.head.hosts : 1;
 		const unsigned int disks = has_disk ? (unsigned int)script.head.disks : 1;
 
@@ -58,7 +59,8 @@ static size_t cases_find(const struct shape *shape, struct trouble_case *cases)
 				    'a' + host);
 			text_append(one->name, sizeof(one->name), has_disk ? ":lun%u" : "",
 				    disk + 1);
-			count += at->target != ON_PATH || disk >= first_shared;
+			count += (at->target != ON_LUN && at->target != ON_PATH) ||
+				 disk >= first_shared;
 		}
 	}
 	return count;

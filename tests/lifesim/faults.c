@@ -483,16 +483,6 @@ static bool host_can_notice(const struct host *host)
 	return vxiod != NULL && vxiod->hangs_since_us == 0;
 }
 
-static bool disks_all_hang(void)
-{
-	bool all_hang = true;
-
-	for (unsigned int i = 0; i < san.disk_count * world.host_count; i++) {
-		all_hang &= san.disk[i / world.host_count].path[i % world.host_count].hangs > 0;
-	}
-	return all_hang;
-}
-
 void faults_lose_cache(struct san_disk *disk)
 {
 	const unsigned int mask = 1u << (disk - san.disk);
@@ -503,11 +493,8 @@ void faults_lose_cache(struct san_disk *disk)
 	for (size_t i = 0; i < model.count; i++) {
 		struct model_volume *volume = model.volume[i];
 
-		/* While all disks hang, no request fails, so nobody can know which has lost writes.
-		 */
-		if (volume->present &&
-		    (disks_all_hang() || damage_takes_plexes(volume->records, volume->vol, mask) ||
-		     damage_takes_store(volume->records, volume->vol, mask))) {
+		if (volume->present && (damage_takes_plexes(volume->records, volume->vol, mask) ||
+					damage_takes_store(volume->records, volume->vol, mask))) {
 			model_lose_unflushed(volume, NULL);
 		}
 		for (unsigned int k = 0; volume->present && k < world.host_count; k++) {

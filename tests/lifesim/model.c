@@ -19,7 +19,6 @@
 #include "tests/lifesim/relayouts.h"
 #include "tests/lifesim/sites.h"
 #include "tests/lifesim/tally.h"
-#include "tests/lifesim/write_cache.h"
 #include "vxconfigd/format/history.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -119,9 +118,7 @@ bool model_stamps_are_equal(uint32_t first, uint32_t second)
 void model_flush(struct model_volume *volume, uint64_t began_us)
 {
 	for (struct model_block *at = volume->block; at < volume->block + volume->blocks; at++) {
-		/* V191: only the writer learns that a disk has lost its write. */
-		if (at->cached_us < began_us &&
-		    (at->writer == world.running->host || !write_cache_was_lost())) {
+		if (at->cached_us < began_us) {
 			at->cached_us = 0;
 		}
 	}
@@ -357,35 +354,18 @@ void model_on_command(const char *line)
 	}
 }
 
-static bool volume_loses_blank_space(const struct model_volume *volume, const Vx__Config *config)
+/* A shrink that cuts the undecided space off accepts nothing. */
+static bool volume_accepts_old_bytes(const struct model_volume *volume, const Vx__Config *config)
 {
 	for_each_part (old, volume->records, volume->vol) {
 		const Vx__Vol *part = config_vol_rid(config, old->rid);
 
-		if (old->blank != 0 && part != NULL &&
-		    (part->maps != old->maps || !volume_has_maps(config, part))) {
+		if (old->undecided_len != 0 && part != NULL && part->undecided_len == 0 &&
+		    part->len > old->len - old->undecided_len) {
 			return true;
 		}
 	}
 	return false;
-}
-
-static void volume_forget_new_space(struct model_volume *volume)
-{
-	for (uint32_t i = 0; i < volume->blocks; i++) {
-		volume->block[i].is_new = false;
-	}
-}
-
-void model_on_unreadable_logs(uint64_t vol_rid)
-{
-	const Vx__Vol *part = model.config != NULL ? config_vol_rid(model.config, vol_rid) : NULL;
-	struct model_volume *volume =
-		part != NULL ? model_find(volume_whole(model.config, part)->rid) : NULL;
-
-	if (exempts(BLANK_WITHOUT_MAPS, volume != NULL && part->blank != 0)) {
-		volume_forget_new_space(volume);
-	}
 }
 
 static void volume_follow_new_space(struct model_volume *volume, const Vx__Config *config,
@@ -402,8 +382,10 @@ static void volume_follow_new_space(struct model_volume *volume, const Vx__Confi
 						     vol->link == NULL && !volume->forfeits
 					   : volume_is_made_with_zeroes(config, vol);
 
-	if (exempts(BLANK_WITHOUT_MAPS, is_known && volume_loses_blank_space(volume, config))) {
-		volume_forget_new_space(volume);
+	if (exempts(ACCEPTED_SPACE, is_known && volume_accepts_old_bytes(volume, config))) {
+		for (uint32_t i = 0; i < volume->blocks; i++) {
+			volume->block[i].is_new = false;
+		}
 	}
 	for (uint32_t i = volume->blocks; gains_zeroes && i < blocks; i++) {
 		volume->block[i].is_new = true;

@@ -86,8 +86,6 @@ void model_flush(struct model_volume *volume, uint64_t began_us);
 /* The disks have lost their caches, so each write that was not flushed may be undone.
  * With a writer, that holds only for its writes. */
 void model_lose_unflushed(struct model_volume *volume, const struct host *writer);
-/* A host has failed to read every log of this volume or subvolume. */
-void model_on_unreadable_logs(uint64_t vol_rid);
 void model_on_command(const char *line);
 /* The host has read the label of a disk with this history. */
 void model_on_history(const struct host *host, uint64_t id);

@@ -14,6 +14,7 @@
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/san.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/metadata/volume/undecided.h"
 
 #define PATIENCE_US (60 * SECONDS)
@@ -154,6 +155,17 @@ void restore_choose_plexes(struct host *host, const Vx__Config *config)
 		if (vol != NULL && old != NULL && volume_is_undecided(config, vol) &&
 		    plex_content(config_vol_rid(wiped, old->vol_rid), old) == PLEX_HOLDS_CURRENT) {
 			shell_run(host, "vxmend -g data fix clean %s", config->plex[i]->name);
+		}
+	}
+}
+
+void restore_accept_new_space(struct host *host)
+{
+	for (size_t i = 0; i < model.count; i++) {
+		const struct model_volume *volume = model.volume[i];
+
+		if (volume->present && new_space_is_undecided(volume->records, volume->vol)) {
+			shell_run(host, "vxvol -g data init active %s", volume->vol->name);
 		}
 	}
 }

@@ -11,6 +11,8 @@ bool restore_is_due(void);
 bool restore_run(struct host *host);
 /* For each volume that waits for a choice, chooses a plex that was up to date before the wipe. */
 void restore_choose_plexes(struct host *host, const Vx__Config *config);
+/* V244: accepts all undecided space. */
+void restore_accept_new_space(struct host *host);
 
 /* Writes the labels that a restore has left out. */
 void restore_missing_labels(struct host *host);

@@ -97,7 +97,7 @@ static void event_play(const char *event)
 	snprintf(words, sizeof(words), "%.*s", (int)strcspn(event + 1, " "), event + 1);
 	last = trouble_find(strsep(&rest, ":"));
 
-	const char *host = last->target == ON_DISK ? "" : strsep(&rest, ":") ?: "";
+	const char *host = last->target == ON_DISK || last->target == ON_LUN ? "" : strsep(&rest, ":") ?: "";
 
 	snprintf(disk, sizeof(disk), "lun%c", host[0] - 'a' + '1');
 	wait_s += event[0] != '-' ? last->wait_s : 0;

@@ -7,7 +7,7 @@
 /* The small volumes resynchronize as slowly as real ones, so that a trouble can meet a copy. */
 #define HEAD(hosts, disks, features) \
 	"hosts " #hosts "\ndisks " #disks "\nconf resync_slow_ms = 1000\n" \
-	"features shared,wait-for-all" features "\n"
+	"features shared,wait-for-all,used" features "\n"
 
 /* clang-format off */
 const struct shape shapes[] = {
@@ -71,6 +71,9 @@ const struct trouble troubles[] = {
 	{ "disk-fails",     ON_DISK, 0,           20, "disk",   "fault disk disks=$D\n", HEAL(disk, "disks=$D") },
 	{ "disk-hangs",     ON_DISK, 0,           80, "hang",   "fault hang hosts=all disks=$D\n", HEAL(hang, "disks=$D") },
 	{ "san-hangs",      ON_ALL,  HAS_SAN,     80, "san",    "fault hang hosts=all disks=all\nsleep 45s\n", HEAL(hang, "disks=all") },
+	{ "san-fails",      ON_ALL,  HAS_SAN,     40, "san",    "fault outage\nsleep 20s\n", HEAL(outage, "") },
+	{ "array-restarts", ON_LUN,  0,           20, "hang",   "fault hang hosts=all disks=$D\nsleep 2s\nlose-cache $D\nsleep 2s\n" HEAL(hang, "disks=$D"), NULL },
+	{ "rolled-back",    ON_DISK, 0,           20, "disk",   "save-disk $D\nsleep 5s\nfault disk disks=$D\n", "roll-back-saved $D\n" HEAL(disk, "disks=$D") },
 	{ "disk-full",      ON_DISK, 0,          130, "space",  "fault nospace disks=$D\n", HEAL(nospace, "disks=$D") },
 	{ "disk-cache",     ON_DISK, 0,           20, "disk",   "fault disk disks=$D\nlose-cache $D\nsleep 6s\n", HEAL(disk, "disks=$D") },
 	{ "disk-dead",      ON_DISK, 0,           20, "life",   "fault death disks=$D\n", NULL },
@@ -78,6 +81,7 @@ const struct trouble troubles[] = {
 	{ "resync",         AS_WORK, 0,           5,  "",       "given member master\ntry master purpose=drops-one volume=web: vxplex -g data det web-02\n" WORK("vxplex -g data -o nofmr att web web-02"), NULL },
 	{ "backup",         AS_WORK, 0,           5,  "",       WORK("vxbackup make /backups/db"), NULL },
 	{ "growth",         AS_WORK, 0,           5,  "",       WORK("vxassist -g data growby db 512k"), NULL },
+	{ "new-volume",     AS_WORK, 0,           5,  "",       WORK("vxassist -b -g data -o slow=3000,iosize=64k make fresh 1m layout=mirror"), NULL },
 	{ "snapshot",       AS_WORK, 0,           5,  "",       WORK("vxsnap -g data make source=web/newvol=new/cache=snap_co-01"), NULL },
 	{ "restore",        AS_WORK, 0,           5,  "",       WORK("vxsnap -g data restore old source=older"), NULL },
 	{ "evacuation",     AS_WORK, HAS_ROOM,    5,  "",       WORK("vxevac -g data d1"), NULL },

@@ -23,7 +23,7 @@ struct shape {
 	unsigned int first_hosts, first_disks;
 };
 
-enum target { ON_ALL, ON_HOST, ON_DISK, ON_PATH, AS_WORK };
+enum target { ON_ALL, ON_HOST, ON_DISK, ON_LUN /* a shared disk */, ON_PATH, AS_WORK };
 
 /* In the lines, $H is the host and $D the disk. */
 struct trouble {

@@ -25,6 +25,7 @@
 #include "tests/lifesim/local.h"
 #include "tests/lifesim/player.h"
 #include "tests/lifesim/restarts.h"
+#include "tests/lifesim/restore.h"
 #include "tests/lifesim/run.h"
 #include "tests/lifesim/san.h"
 #include "tests/lifesim/services.h"
@@ -511,10 +512,12 @@ static void data_check(void)
 	for (unsigned int i = 0; i < world.host_count; i++) {
 		host = front_has_device_named(&world.host[i], "web") ? &world.host[i] : host;
 	}
+	restore_accept_new_space(host);
 	for (size_t i = 0; i < model.count; i++) {
 		struct model_volume *volume = model.volume[i];
 
-		if (volume->present && model_known_blocks(volume, 0) > 0 &&
+		if (volume->present &&
+		    (model_known_blocks(volume, 0) > 0 || volume->block[0].is_new) &&
 		    (volume->vol->link == NULL ||
 		     link_is_valid(volume->records, volume->vol->link)) &&
 		    !damage_takes_data(volume->records, volume->vol, ~truth_disks_alive()) &&

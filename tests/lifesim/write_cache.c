@@ -24,8 +24,6 @@ static struct write_cache {
 	struct durable_block *at[DISK_BLOCKS];
 } caches[DISKS_MAX];
 
-static bool was_lost;
-
 /* V191: with the feature "write-back", writes stay in the caches of shared disks too. */
 WRAP(int, volconf_make, const struct volconf_index *index, const Vx__Vol *vol,
      volconf_disk_fn *find, void *ctx, struct volconf **out_conf, char *out_reason)
@@ -92,10 +90,4 @@ void write_cache_lose(struct san_disk *disk)
 		}
 	}
 	write_cache_flush(disk);
-	was_lost = true;
-}
-
-bool write_cache_was_lost(void)
-{
-	return was_lost;
 }

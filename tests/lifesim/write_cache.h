@@ -10,7 +10,5 @@ void write_cache_on_write(const struct san_disk *disk, const struct san_io *io);
 void write_cache_flush(const struct san_disk *disk);
 /* Half of the blocks that are not durable get the content of their last flush again. */
 void write_cache_lose(struct san_disk *disk);
-/* Returns true if any disk has lost its cache in this run. */
-bool write_cache_was_lost(void);
 
 #endif

@@ -196,7 +196,7 @@ struct sim_clustd {
 
 /* vxiod: the gate. Its I/O never pauses while the gate is open. */
 struct sim_iod {
-	bool gate, suspended, equal; /* equal: it let its volumes go, and nothing was to be recovered */
+	bool gate, suspended;
 	bool loaded;	   /* the group's volumes are there */
 	bool gone;	   /* it let its volumes go: the next view makes new ones */
 	uint64_t epoch;	   /* of the view that it was last told */
@@ -484,7 +484,7 @@ struct sim {
 	uint64_t txns_shared, txns_split; /* together with others; tried again in halves */
 	uint64_t coverage[FAULT_COUNT];
 
-	bool over, recovers; /* recovers: what lost nodes had marked was folded, and is not made equal yet */
+	bool over;
 	char failure[300];
 };
 

@@ -348,7 +348,6 @@ static void clustd_effect(struct sim *sim, uint32_t node, struct view_effect *ef
 	case FX_LEAVE_CANCEL:
 		return;
 	case FX_CLOSE:
-		check_told_equal(sim, node, effect->u.equal);
 		clustd_work_start(sim, node, VE_CLOSED, STEP_NONE, effect->token, false, true,
 				  NULL);
 		return;

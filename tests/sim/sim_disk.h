@@ -38,7 +38,6 @@ void disk_right(struct sim *sim); /* which somebody undoes */
 /* A node left cleanly: if nobody is left, the copies say so (I25). */
 void check_nobody(struct sim *sim);
 /* The last one leaves, and says so of plexes without a log (I26). */
-void check_told_equal(struct sim *sim, uint32_t node, bool equal);
 
 /* sim_fault.c: a view was made without shelves that were away: they come back (T17) */
 void shelf_late(struct sim *sim);

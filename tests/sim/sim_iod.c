@@ -75,7 +75,6 @@ static void iod_drain(struct sim *sim, uint32_t node, uint64_t serial)
 static void iod_fold_all(struct sim *sim)
 {
 	for (uint32_t nid = 0; nid < VX_NODES_MAX; nid++) {
-		sim->recovers = sim->recovers || sim->slot_dirty[nid] != 0;
 		sim->slot_dirty[nid] = 0;
 	}
 }
@@ -94,7 +93,6 @@ static void iod_recover(struct sim *sim, uint32_t node)
 	for (size_t i = 0; i < view->leaver_count; i++) {
 		if (view->leaver[i].how != VIEW_CLEAN) { /* its bits are in the recovery map */
 			sim->slot_dirty[view->leaver[i].nid] = 0;
-			sim->recovers = true;
 		}
 	}
 }
@@ -114,26 +112,11 @@ static void iod_leave(struct sim *sim, uint32_t node, uint64_t serial, void *ptr
 	}
 	iod->leave = 0;
 	iod->gone = true;
-	sim->recovers = sim->recovers && sim->now % 2 == 0; /* the resync has ended, or goes on */
-	iod->equal = !sim->recovers;
 	if (sim->slot_dirty[iod->nid] == iod->incarnation && !MUTANT(R12_OPEN)) {
 		sim->slot_dirty[iod->nid] = 0;
 	}
 	iod_drain(sim, node, serial);
 	iod->loaded = false;
-}
-
-void check_told_equal(struct sim *sim, uint32_t node, bool equal)
-{
-	bool differs = sim->recovers;
-
-	for (uint32_t nid = 0; nid < VX_NODES_MAX; nid++) {
-		differs = differs || sim->slot_dirty[nid] != 0;
-	}
-	TRACE(sim, node, "is the last one%s", equal ? ": plexes are equal" : "");
-	if (equal && differs && !sim->node[node].configd.group[MAIN].disabled) { /* that one is not written */
-		sim_fail(sim, "I26 node %u, the last one, says that plexes are equal: something is to be recovered", node);
-	}
 }
 
 bool iod_is_used(const struct sim *sim, const struct view *view)

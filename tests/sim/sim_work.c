@@ -13,7 +13,6 @@ void clustd_work_end(struct sim *sim, uint32_t node, struct sim_work *work)
 	struct view_event event = { .type = ended.event,
 				    .token = ended.token,
 				    .error = ended.error,
-				    .equal = ended.event == VE_LEFT && sim->node[node].iod.equal,
 				    .io_runs = ended.io_runs,
 				    .can_shut_out = ended.can_shut_out,
 				    .max_epoch = ended.max_epoch,

@@ -45,7 +45,7 @@ static inline void disk_submit(struct ring *ring, struct ring_op *op, const stru
 		ring_read(ring, op, fd, transfer.data, (uint32_t)transfer.length, transfer.offset);
 	} else if (transfer.kind == TRANSFER_WRITE) {
 		ring_write(ring, op, fd, transfer.data, (uint32_t)transfer.length, transfer.offset,
-			   transfer.is_durable);
+			   transfer.is_durable || disk->is_in_array);
 	} else if (transfer.kind == TRANSFER_FLUSH) {
 		ring_flush(ring, op, fd);
 	} else {

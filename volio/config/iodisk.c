@@ -39,6 +39,7 @@ static int iodisk_probe_device(struct iodisk *disk, dev_t device)
 		disk->discard = sysfs_punches_holes(dir) ? IODISK_DISCARD_UNTESTED : IODISK_DISCARD_NEVER;
 		disk->writes_through = !sysfs_has_write_cache(dir);
 		disk->blocks = sysfs_lies_on_md(dir);
+		disk->is_in_array = sysfs_lies_in_array(dir);
 	}
 	return 0;
 }

@@ -58,6 +58,7 @@ struct iodisk {
 	uint32_t physical_block; /* 0: unknown */
 	int lock_error;	      /* of io_lock_take() (V29) */
 	bool blocks;	      /* a file of FUSE, or on md: only a worker begins a transfer (V209) */
+	bool is_in_array; /* V191: it can restart without its host, so each write is durable, also if it is exported */
 	bool writes_through;  /* V182: it had no volatile cache when it was opened */
 	atomic_bool no_punch; /* found out: it cannot zero by itself */
 	_Atomic enum iodisk_discard discard;

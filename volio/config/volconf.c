@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/model/backup_tags.h"
 #include "base/bits.h"
@@ -370,8 +371,12 @@ static int volconf_read_new_space(struct volconf_build *build)
 		}
 		conf->pass = (struct volconf_pass){ space->number, space->first * VX_SECTOR, space->end * VX_SECTOR };
 	}
-	if (volume_zeroes_on_demand(build->index->config, vol) && volconf_has_maps(conf) &&
-	    conf->maps.blank_from < conf->length) {
+	conf->undecided_bytes = MIN(vol->undecided_len, vol->len) * VX_SECTOR;
+	if (volume_zeroes_on_demand(build->index->config, vol) && conf->maps.blank_from < conf->length) {
+		if (!volconf_has_maps(conf)) { /* No log is in use. */
+			conf->undecided_bytes = MAX(conf->undecided_bytes, conf->length - conf->maps.blank_from);
+			return 0;
+		}
 		conf->chunks = blank_chunks_create(conf->region_bytes, conf->regions, conf->maps.blank_from);
 		return conf->chunks != NULL ? 0 : -ENOMEM;
 	}

@@ -146,6 +146,7 @@ struct volconf {
 	uint64_t since;	       /* generation of changes that the log keeps (V38), or the id of its change maps; 0: none */
 	struct volconf_maps maps;
 	struct volconf_pass pass;
+	uint64_t undecided_bytes;    /* V244: requests to so much of its end fail */
 	struct blank_chunks *chunks; /* V242; NULL: no I/O waits for blank space */
 	struct volconf_checksums checksums; /* main thread and workers */
 	struct sector_ranges *unreadable; /* V98; NULL: none */

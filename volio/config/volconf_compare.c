@@ -85,6 +85,7 @@ bool volconf_is_same(const struct volconf *a, const struct volconf *b)
 	       memcmp(&a->maps, &b->maps, sizeof(a->maps)) == 0 &&
 	       memcmp(&a->pass, &b->pass, sizeof(a->pass)) == 0 &&
 	       (a->chunks != NULL) == (b->chunks != NULL) &&
+	       a->undecided_bytes == b->undecided_bytes &&
 	       memcmp(&a->checksums, &b->checksums, sizeof(a->checksums)) == 0 &&
 	       a->length == b->length && a->enabled == b->enabled && a->since == b->since &&
 	       a->region_bytes == b->region_bytes && a->read_policy == b->read_policy &&

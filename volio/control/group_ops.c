@@ -168,7 +168,7 @@ static void format_run(struct worker_job *job)
 	}
 	if (format->fold) {
 		/* V14: with a second log plex, an old block could have a higher sequence number than the new one. */
-		format->log.rewrites_unreadable = format->conf->logs == 1 && !LIFE_MUTANT(V14_SECTOR);
+		format->log.rewrites_unreadable = format->conf->logs == 1 && format->conf->chunks == NULL && !LIFE_MUTANT(V14_SECTOR);
 		format->error = drl_disk_fold(&format->log, FOLD_ALL_SLOTS, &format->folded);
 		return;
 	}

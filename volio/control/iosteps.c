@@ -280,8 +280,6 @@ static void recover_begin(struct cluster *cluster)
 /* A volume without a log: is all of it to be recovered as far as this node knows (V26)? */
 static bool resume_is_full(const Vx__View *view, const struct volume *volume)
 {
-	bool equal = volume->equal && view->cold; /* V49 */
-
 	if (MUTANT(V26_FULL)) {
 		return false;
 	}
@@ -291,10 +289,10 @@ static bool resume_is_full(const Vx__View *view, const struct volume *volume)
 	if (volume->maps_ready) {
 		return false;
 	}
-	if (view->n_joiner < view->n_member && !equal && !volume->conf->was_clean) {
+	if (view->n_joiner < view->n_member && !volume->conf->was_clean) {
 		return true; /* until its owner says what it knows */
 	}
-	return volume->conf->is_new || !(volume->conf->was_clean || equal);
+	return volume->conf->is_new || !volume->conf->was_clean;
 }
 
 /* A load behind a closed gate only holds the volume, and leaves the reading to this step. */
@@ -444,7 +442,7 @@ static void leave_removed(struct gather *gather)
 	cluster->gate_open = false;
 	log_notice("left: every shared volume is %s",
 		   cluster->iod->marks_left ? "removed, some need recovery" : "flushed and removed");
-	cluster_ack_left(cluster, cluster->iod->marks_left, cluster->iod->differs_left);
+	cluster_ack_left(cluster, cluster->iod->marks_left);
 	free(parts);
 	steps_poke(cluster);
 }
@@ -475,7 +473,7 @@ static void leave_try(struct cluster *cluster)
 		return;
 	}
 	cluster->leave = LEAVE_REMOVING;
-	cluster->iod->marks_left = cluster->iod->differs_left = false;
+	cluster->iod->marks_left = false;
 	parts = step_parts_begin(cluster, leave_removed);
 	each_shared(cluster, leave_volume, &parts->gather);
 	gather_end(&parts->gather, 0, NULL);

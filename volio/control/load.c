@@ -133,7 +133,6 @@ static void load_take_whole(struct load *load, const Vx__IodLoad *request)
 	load->paths = request->n_path;
 	load->first = request->first;
 	load->force = request->force;
-	load->equal = request->equal;
 	load->is_imported = request->is_imported;
 	load->group = load_group(load, request->config->dg);
 	load->activation = request->activation;
@@ -405,7 +404,6 @@ static void load_create(struct load *load, struct load_entry *entry)
 		log_bug("out of memory");
 	}
 	entry->conf = NULL;
-	entry->volume->equal = load->equal && entry->volume->conf->logs == 0;
 	volume_busy_begin(entry->volume);
 	notes_apply(load->op.iod, entry->volume);
 }
@@ -416,7 +414,6 @@ static void load_change(struct load *load, struct load_entry *entry)
 	bool reshape = reshape_is_needed(volume->conf, entry->conf);
 	uint64_t *map = NULL; /* of a volume without a log */
 
-	volume->equal = false;
 	entry->reread = reshape && entry->conf->logs > 0; /* V33 */
 	if (entry->reread && (volume->conf->logs == 0 || reshape_is_of_regions(volume->conf, entry->conf))) {
 		volume->maps_ready = false; /* the whole log was written anew */

@@ -30,7 +30,7 @@ struct load {
 	Vx__DiskPath *const *path;
 	size_t paths;
 	Vx__Activation activation;
-	bool first, force, equal, is_imported;
+	bool first, force, is_imported;
 	const Vx__IodChange *change; /* NULL: the configuration is whole */
 	bool refused;		     /* ... and does not follow what runs: nothing was touched */
 	struct volconf_index index;  /* of the configuration */

@@ -119,6 +119,7 @@ static const struct volume_ops volume_ops = {
 	.freed = task_forget,
 	.bad_block = bad_block_mend,
 	.wants_zeroes = zero_demand_ask,
+	.maps_read = sync_start_owned,
 	.out_of_sync = differs_on_stuck,
 	.deferral = instant_on_deferral,
 	.group_idle = suspensions_go_on,

@@ -191,6 +191,21 @@ static void drl_disk_add_recovery(const uint8_t *block, const struct drl_block_i
 	content->has_two_fine_maps |= other != NULL && drl_block_fine_hash(block) != drl_block_fine_hash(other);
 }
 
+void drl_disk_note_corrupt(struct drl_disk *log, uint32_t plexes)
+{
+	log->corrupt = true;
+	if (log->conf->chunks != NULL && !LIFE_MUTANT(V243_DAMAGE)) {
+		log->spoilt |= plexes & ~log->failed;
+		log->failed |= plexes;
+	}
+}
+
+/* V243: what overstates blank space is not written to another log either. */
+static void drl_disk_refuse_corrupt(struct drl_disk *log, const struct drl_disk *from)
+{
+	log->failed |= from->corrupt && from->conf->chunks != NULL && from != log ? DRL_ALL_SLOTS : 0;
+}
+
 /* The valid block with the highest sequence counts; none: all dirty (V14), and changed (V38). */
 static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id *id, struct drl_content *content)
 {
@@ -239,7 +254,7 @@ static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id 
 			drl_block_changes(best, id, changes);
 		}
 	} else {
-		log->corrupt = true;
+		drl_disk_note_corrupt(log, bits_lowest(log->conf->logs));
 		log->newer = log->newer || newer;
 		if (content->map != NULL && !MUTANT(V14_DAMAGE)) {
 			drl_block_all_dirty(id, content->map);
@@ -263,6 +278,7 @@ static bool drl_disk_has_header(struct drl_disk *log)
 
 	drl_disk_read_block(&look, &id, &(struct drl_content){ 0 });
 	log->failed |= look.failed;
+	log->spoilt |= look.spoilt;
 	log->newer = look.newer;
 	return !look.corrupt;
 }
@@ -394,6 +410,7 @@ static void drl_disk_replace_map(struct drl_disk *log, struct drl_disk *from, en
 		changes_add_all(&changes);
 	} else if (from != NULL && changes.since != 0 && !MUTANT(V39_FOLD)) {
 		drl_disk_read_map(from, kind, slot, NULL, &changes, &before);
+		drl_disk_refuse_corrupt(log, from);
 	}
 	drl_disk_write_named(log, kind, slot, map, &changes, from != log || sequence > before ? sequence : before + 1, fine_hash);
 	changes_free(&changes);
@@ -569,6 +586,7 @@ int drl_disk_reshape(struct drl_disk *log, const struct volconf *old)
 		drl_disk_replace_map(log, &before, DRL_KIND_RECOVERY, 0, map, sequence + 1, 0);
 	}
 	if (rc == 0) {
+		drl_disk_refuse_corrupt(log, &before);
 		drl_disk_write_map(log, DRL_KIND_HEADER, 0, NULL, NULL, sequence + 1);
 		drl_disk_write_heads(log, &heads);
 		rc = drl_disk_flush(log);

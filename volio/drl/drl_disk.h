@@ -29,6 +29,7 @@ struct drl_disk {
 	const struct volconf *conf; /* with at least one log plex */
 	uint32_t hung;		    /* bit set of log plexes whose transfers fail at once (V54) */
 	uint32_t failed;	    /* out: bit set of log plexes with I/O errors */
+	uint32_t spoilt;	    /* out: those of them that answer, but have lost a block on which blank space depends (V243) */
 	bool corrupt;		    /* out: some block decoded on no log plex */
 	bool newer;		    /* out: ... for a newer program wrote it */
 	bool uneven;		    /* out: some block that was read is not the same on every log plex, or lists fine marks */
@@ -55,6 +56,8 @@ bool drl_disk_sync(struct drl_disk *log, uint32_t plex);
 void drl_disk_read_heads(struct drl_disk *log, uint32_t slots, struct drl_heads *heads);
 void drl_disk_free_heads(struct drl_disk *log, struct drl_heads *heads);
 
+/* These log plexes have no valid version of a block. With blank space they count as failed then (V243). */
+void drl_disk_note_corrupt(struct drl_disk *log, uint32_t plexes);
 /* Afterwards, in the main thread: a warning if something was corrupt. */
 void drl_disk_tell_damage(const struct drl_disk *log);
 

@@ -66,7 +66,6 @@ void io_trouble(struct vio *vio, enum trouble_kind kind, const struct volconf_pl
 /* ... that these plexes (a bit set) could not be written. */
 void io_tell_failed(struct vio *vio, uint32_t plexes, uint64_t offset, uint64_t length, int error);
 /* V116: returns true if a part of its range may still be zeroed by the first resync, and no I/O waits for that. */
-bool io_is_blank(const struct io_request *request);
 /* Plex to read [start, end) from, none of those in not_these; -1: there is none. */
 int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_these);
 

@@ -110,15 +110,6 @@ static bool io_is_recovered(const struct vio *vio, uint64_t start, uint64_t end)
 	return bits_next(vio->recover, first, last + 1) > last;
 }
 
-bool io_is_blank(const struct io_request *request)
-{
-	const struct vio *vio = request->vio;
-	const struct volconf_maps *maps = &vio->conf->maps;
-
-	return maps->blank != 0 && vio->conf->chunks == NULL && request->end > maps->blank_from - maps->blank_from % maps->grain_bytes &&
-	       vio->recover_count > 0 && !io_is_recovered(vio, request->start, request->end);
-}
-
 /* The clocks of the disks are read ten times a second, and not for each request. */
 static uint32_t io_late_plexes(struct vio *vio)
 {
@@ -267,11 +258,6 @@ static void io_written(struct io_request *request)
 void io_write(struct io_request *request)
 {
 	vio_log_note(request);
-	if (request->kind == IO_READ) { /* V116 */
-		request->cursor = request->start;
-		io_read(request);
-		return;
-	}
 	if ((request->vio->hold & VIO_HOLD_LEASE) != 0) { /* R40: it has waited for its mark */
 		request->next = io_written;
 		request->vio->retry = true;
@@ -483,8 +469,7 @@ void io_start(struct io_request *request)
 	request->failed = 0;
 	request->rewrites = request->flush_has_failed = false;
 	request->state = IO_ACTIVE;
-	/* V116: what was read of blank space must stay, so such a read takes the way of a write. */
-	switch (request->kind == IO_READ && io_is_blank(request) && !MUTANT(V116_READ) ? IO_WRITE : request->kind) {
+	switch (request->kind) {
 	case IO_READ:
 		gate_enter(vio);
 		io_read(request);

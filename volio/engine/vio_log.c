@@ -171,6 +171,12 @@ static void log_park(struct io_request *request)
 	io_park(request);
 }
 
+/* V243: no transaction detaches the last log of blank space, so writes wait until it works again. */
+static bool log_is_needed(const struct vio *vio)
+{
+	return vio->conf->chunks != NULL && vio->conf->logs == 1;
+}
+
 static void log_write_ended(struct vio *vio)
 {
 	struct vio_log *log = vio->log;
@@ -187,6 +193,7 @@ static void log_write_ended(struct vio *vio)
 		}
 	} else {
 		log->is_on_disk = true;
+		vio->awaits_space |= log_is_needed(vio) && !TAILQ_EMPTY(&vio->parked);
 		log->drl.log_ms = (uint32_t)((vio->lane->now_us - log->write_began_us) / 1000);
 		log_do(vio, DRL_LOG_DONE);
 		log_marking_go(vio);
@@ -451,7 +458,7 @@ void vio_log_tick(struct vio *vio)
 		unflushed_tick(vio);
 	} else if (log != NULL && distrust_plexes(vio) == 0) {
 		/* Nobody else would tell of it again, and no mark would ever be taken back. */
-		bool forgotten = log->drl.broken && !log->stays && TAILQ_EMPTY(&vio->parked) &&
+		bool forgotten = log->drl.broken && !log->stays && (TAILQ_EMPTY(&vio->parked) || log_is_needed(vio)) &&
 				 ++log->failed_ticks % IO_TELL_TICKS == 0;
 
 		log_do(vio, forgotten ? DRL_RESTART : DRL_TICK);
@@ -463,7 +470,6 @@ static bool request_makes_hole(const struct io_request *request)
 	return request->kind == IO_HOLE || request->kind == IO_DISCARD;
 }
 
-/* V116: the rest of a grain that is still blank may hold anything, and must stay as it is from now on. */
 void vio_log_note(const struct io_request *request)
 {
 	struct vio *vio = request->vio;
@@ -473,10 +479,9 @@ void vio_log_note(const struct io_request *request)
 	}
 
 	uint64_t grain = vio->conf->maps.grain_bytes;
-	bool is_touched = request_makes_hole(request) && (!io_is_blank(request) || MUTANT(V116_PART));
 
 	unsaved_note(&vio->log->unsaved, (uint32_t)(request->start / grain), (uint32_t)((request->end + grain - 1) / grain),
-		     is_touched ? MAP_TOUCHED : MAP_WRITTEN);
+		     request_makes_hole(request) ? MAP_TOUCHED : MAP_WRITTEN);
 }
 
 void vio_log_succeeded(const struct io_request *request)

@@ -51,6 +51,11 @@ bool zero_wait_has_blank(const struct vio *vio, uint64_t start, uint64_t end)
 	       first_blank_chunk(vio, start, end) < vio->conf->chunks->count;
 }
 
+static bool request_is_undecided(const struct io_request *request)
+{
+	return request->end + request->vio->conf->undecided_bytes > request->vio->conf->length;
+}
+
 bool zero_wait_is_due(const struct io_request *request)
 {
 	const struct volconf_pass *pass = &request->vio->conf->pass;
@@ -62,14 +67,20 @@ bool zero_wait_is_due(const struct io_request *request)
 	    !LIFE_MUTANT(V240_WRITE)) {
 		return true;
 	}
-	return zero_wait_has_blank(request->vio, request->start, request->end) &&
-	       !LIFE_MUTANT(V242_WAIT);
+	return request_is_undecided(request) ||
+	       (zero_wait_has_blank(request->vio, request->start, request->end) &&
+		!LIFE_MUTANT(V242_WAIT));
 }
 
 void zero_wait_begin(struct io_request *request)
 {
 	struct vio *vio = request->vio;
 
+	if (request_is_undecided(request)) {
+		request->state = IO_FRONT;
+		request->done(request, -EIO);
+		return;
+	}
 	request->state = IO_ZERO_WAIT;
 	TAILQ_INSERT_TAIL(&vio->zero_waiting, request, link);
 	if (zero_wait_has_blank(vio, request->start, request->end)) {

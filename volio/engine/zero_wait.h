@@ -10,7 +10,7 @@
 
 /* Returns true if some blank space in [start, end) is not known to be zeroed. */
 bool zero_wait_has_blank(const struct vio *vio, uint64_t start, uint64_t end);
-/* Returns true if the request, whose start and end are set, must wait. */
+/* Returns true if the request, whose start and end are set, must wait, or fail (V244). */
 bool zero_wait_is_due(const struct io_request *request);
 void zero_wait_begin(struct io_request *request);
 /* V240: gives a read that has succeeded the zeroes that its disks are still to get. */

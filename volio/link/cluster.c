@@ -85,14 +85,13 @@ void cluster_ack_own_disk(struct cluster *cluster)
 	cluster_say_ack(cluster, &ack);
 }
 
-void cluster_ack_left(struct cluster *cluster, bool unclean, bool differs)
+void cluster_ack_left(struct cluster *cluster, bool unclean)
 {
 	Vx__StepAck ack = VX__STEP_ACK__INIT;
 
 	ack.step = VX__STEP__STEP_LEAVE;
 	ack.serial = cluster->leave_serial;
 	ack.unclean = unclean;
-	ack.equal = !unclean && !differs;
 	cluster_say_ack(cluster, &ack);
 }
 

@@ -38,9 +38,8 @@ struct cluster {
 	struct loop_timer progress, grace, poke, sessions;
 };
 
-/* LEAVE is done. unclean: what was removed needs recovery (V16); differs: a volume without a log
- * does (V49). */
-void cluster_ack_left(struct cluster *cluster, bool unclean, bool differs);
+/* LEAVE is done. unclean: what was removed needs recovery (V16). */
+void cluster_ack_left(struct cluster *cluster, bool unclean);
 /* STOP is done, but for the volumes that go on (V206). */
 void cluster_ack_running(struct cluster *cluster);
 /* R11: the step makes no progress, because a disk inside this host hangs. */

@@ -225,7 +225,9 @@ void map_disk_visit(struct drl_disk *log, const struct map_visit *visit)
 	}
 	if (result != PASS_GOOD) {
 		io->plex = readable;
-		log->corrupt |= pass_run(io, visit, true) == PASS_DAMAGED;
+		if (pass_run(io, visit, true) == PASS_DAMAGED) {
+			drl_disk_note_corrupt(log, bits_lowest(logs));
+		}
 	}
 	free(io);
 }
@@ -284,7 +286,7 @@ static void block_update(struct map_io *io, uint8_t *bytes, const struct map_blo
 	    (MUTANT(V113_DAMAGE) && !map_block_decode(bytes, id, &io->decoded))) {
 		memset(&io->decoded, 0, sizeof(io->decoded));
 	} else if (!map_block_decode(bytes, id, &io->decoded)) {
-		io->log->corrupt = true;
+		drl_disk_note_corrupt(io->log, 1u << io->plex);
 		map_block_fill(&io->decoded,
 			       MAX(batch->generation, io->log->conf->maps.generation));
 	}
@@ -320,7 +322,8 @@ static void block_update(struct map_io *io, uint8_t *bytes, const struct map_blo
 
 		block_update(io, io->block[i - first], &id, batch, exists);
 	}
-	if (!blocks_write(io, map_block_offset(area, first), io->block, end - first)) {
+	if ((io->log->spoilt >> io->plex & 1) != 0 ||
+	    !blocks_write(io, map_block_offset(area, first), io->block, end - first)) {
 		return -EIO;
 	}
 	map_directory_add(io->directory[area], segment.index);

@@ -40,7 +40,7 @@ static void fold_done(struct worker_job *job)
 
 	fold->error = job->error != 0 ? job->error : fold->error;
 	if (fold->conf == volume->conf) {
-		control_log_errors(volume, fold->log.failed);
+		control_log_errors(volume, fold->log.failed, fold->log.spoilt);
 	}
 	drl_disk_tell_damage(&fold->log);
 	if (fold->error != 0 && !fold->in_view && job->error == 0) {

@@ -66,6 +66,7 @@ struct scan_job {
 	struct map_history *history;
 	uint64_t *coarse; /* the regions that count as written for want of their entries */
 	struct grain_scan *scan;
+	bool only_reads;
 	void (*done)(void *ctx, int result);
 	void *ctx;
 };
@@ -92,8 +93,10 @@ static int scan_run(struct map_job *job)
 	const struct volconf *conf = job->conf;
 
 	map_disk_visit(&job->log, &read->visit);
-	if (conf->maps.blank == 0 || bits_count(read->coarse, conf->regions) == 0 ||
-	    MUTANT(V116_COARSE)) {
+	if (read->only_reads) {
+		return job->log.failed == bits_lowest(conf->logs) ? -EIO : 0;
+	}
+	if (conf->maps.blank == 0 || bits_count(read->coarse, conf->regions) == 0) {
 		return 0;
 	}
 	return job->log.failed == 0 && drl_disk_add_changes(&job->log, read->coarse) == 0 &&
@@ -138,6 +141,7 @@ void grain_scan_read(struct volume *volume, struct grain_scan *scan,
 	read->history = record_alloc(scan->end - scan->first, sizeof(*read->history));
 	read->coarse = record_alloc(bits_words(volume->conf->regions), sizeof(uint64_t));
 	read->scan = scan;
+	read->only_reads = scan->only_reads;
 	read->done = done;
 	read->ctx = ctx;
 	map_job_submit(volume, &read->job, &ops);

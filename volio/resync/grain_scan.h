@@ -18,6 +18,7 @@ struct grain_scan {
 	uint64_t serial;
 	uint32_t first, end; /* grains */
 	uint32_t slots;	     /* a bit for each slot whose node has reported its unsaved grains */
+	bool only_reads;     /* No copy follows, so the scan records nothing (V116). */
 	uint64_t *unsaved;   /* a bit for each grain from first on */
 	struct map_history *history; /* the same; NULL until the maps are read */
 };

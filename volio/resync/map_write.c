@@ -41,7 +41,7 @@ static void map_write_on_done(struct worker_job *job)
 	if (write->done != NULL) {
 		iod_job_end(iod, volume->group->shared);
 		if (write->conf == volume->conf) {
-			control_log_errors(volume, write->log.failed);
+			control_log_errors(volume, write->log.failed, write->log.spoilt);
 		}
 		volume->recovery_writes--;
 		write->done(write->ctx);

@@ -5,8 +5,10 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "base/mutant.h"
 #include "base/proto.h"
 #include "volio/engine/zero_wait.h"
+#include "volio/resync/copy_plan.h"
 #include "volio/resync/grain_scan.h"
 #include "volio/resync/sync_own.h"
 #include "volio/resync/window_size.h"
@@ -28,10 +30,16 @@ static void blank_send(struct volume *volume, Vx__Blank *blank)
 	sync_send(volume, &msg);
 }
 
+static void lone_begin(struct volume *volume);
+
 void zero_demand_ask(struct volume *volume)
 {
 	struct blank_chunks *chunks = volume->conf->chunks;
 
+	if (volume_awaits_view(volume)) {
+		lone_begin(volume);
+		return;
+	}
 	while (chunks != NULL && !volume_is_leaving(volume) &&
 	       blank_chunks_any(chunks, BLANK_UNASKED)) {
 		Vx__Blank blank = VX__BLANK__INIT;
@@ -72,11 +80,11 @@ static void wake_on_end(struct lane_call *call)
 	free(call);
 }
 
-static void zeroed_take(struct volume *volume, const Vx__Blank *blank)
+static void zeroed_take(struct volume *volume, uint64_t start, uint64_t end)
 {
 	struct lane_call *call = record_alloc(1, sizeof(*call));
 
-	zeroed_note(volume->conf, blank->zeroed_from * VX_SECTOR, blank->zeroed_end * VX_SECTOR);
+	zeroed_note(volume->conf, start, end);
 	*call = (struct lane_call){ .lane = volume->vio->lane,
 				    .vio = volume->vio,
 				    .run = zero_wait_run_wake,
@@ -115,7 +123,7 @@ void zero_demand_receive(struct iod *iod, const Vx__Blank *blank)
 		return;
 	}
 	if (blank->zeroed_from < blank->zeroed_end && blank->zeroed_end <= VX_SECTORS_MAX) {
-		zeroed_take(volume, blank);
+		zeroed_take(volume, blank->zeroed_from * VX_SECTOR, blank->zeroed_end * VX_SECTOR);
 	}
 	if (blank->n_wanted > 0 && cluster_owns(volume)) {
 		wanted_take(volume, blank);
@@ -164,4 +172,98 @@ void zero_demand_on_zeroed(struct zero_demand *demand, struct volume *volume,
 		zeroed_note(volume->conf, demand->start, core->offset + core->window);
 		zeroed_send(volume, demand->start, core->offset + core->window);
 	}
+}
+
+/* ---- during a fencing, when there is no owner ---- */
+
+/* The only writer zeroes a chunk by itself. It needs no window, because no request is in there. */
+struct lone {
+	struct copy_job copy;
+	struct copy_plan plan;
+	struct grain_scan scan;
+	struct volume *volume;
+	uint64_t start, end;
+};
+
+static bool lone_may_run(const struct volume *volume)
+{
+	return volume->fencing == FENCING_GOES_ON && !volume->has_other_writer &&
+	       volume->conf->chunks != NULL && !volume_is_leaving(volume) &&
+	       !LIFE_MUTANT(V242_FENCING);
+}
+
+static void lone_on_zeroed(struct lane_call *call);
+
+/* After an error, the requests ask again with the next tick. */
+static void lone_continue(void *ctx, int result)
+{
+	struct lone *lone = ctx;
+	struct volume *volume = lone->volume;
+
+	if (result == 0 && lone->plan.end < lone->end && lone_may_run(volume)) {
+		const struct copy_need need = { .conf = volume->conf,
+						.recover = volume->map,
+						.fine = &volume->fine,
+						.stale = &volume->stale,
+						.grain_scan = &lone->scan,
+						.offset = lone->plan.end,
+						.end = lone->end,
+						.hole_bytes = lone->end,
+						.only_zeroes = true };
+
+		copy_plan_make(&need, &lone->plan);
+		lone->copy = (struct copy_job){ .call = { .lane = volume->vio->lane,
+							  .vio = volume->vio,
+							  .run = copy_run,
+							  .done = lone_on_zeroed },
+						.offset = need.offset,
+						.length = lone->plan.end - need.offset,
+						.extent = lone->plan.extent,
+						.extents = lone->plan.extents };
+		lane_call_send(&lone->copy.call);
+		return;
+	}
+	if (result == 0 && lone_may_run(volume)) {
+		zeroed_take(volume, lone->start, lone->end);
+	}
+	grain_scan_begin(&lone->scan, nullptr, 0, 0, 0);
+	free(lone);
+	volume->copying = false;
+	iod_job_end(volume->group->iod, true);
+	volume_busy_end(volume);
+}
+
+static void lone_on_zeroed(struct lane_call *call)
+{
+	lone_continue(call, call->result);
+}
+
+static void lone_begin(struct volume *volume)
+{
+	struct blank_chunks *chunks = volume->conf->chunks;
+
+	if (!lone_may_run(volume) || volume->copying || !grain_scan_can_read(volume) ||
+	    !blank_chunks_any(chunks, BLANK_UNASKED)) {
+		return;
+	}
+
+	const uint32_t chunk = blank_chunks_take(chunks, BLANK_UNASKED, 0);
+
+	/* Requests may be running in a chunk that was asked for twice. */
+	if (blank_chunks_have(chunks, BLANK_ZEROED, chunk)) {
+		zeroed_take(volume, 0, 0);
+		return;
+	}
+
+	struct lone *lone = record_alloc(1, sizeof(*lone));
+
+	lone->volume = volume;
+	lone->start = lone->plan.end = chunk * chunks->bytes;
+	lone->end = MIN(lone->start + chunks->bytes, volume->conf->length);
+	volume->copying = true;
+	volume_busy_begin(volume);
+	iod_job_begin(volume->group->iod, true);
+	grain_scan_begin(&lone->scan, volume->conf, 0, lone->start, lone->end - lone->start);
+	lone->scan.only_reads = true;
+	grain_scan_read(volume, &lone->scan, lone_continue, lone);
 }

@@ -145,12 +145,12 @@ void control_stranded(struct volume *volume)
 	control_event(volume->group->iod->control, &msg);
 }
 
-void control_log_errors(struct volume *volume, uint32_t plexes)
+void control_log_errors(struct volume *volume, uint32_t plexes, uint32_t spoilt)
 {
 	for (uint32_t i = 0; i < volume->conf->logs; i++) {
 		if ((plexes >> i & 1) != 0) {
 			control_plex_error(volume, volume->conf->log[i].rid, 0, VX_BLOCK, true,
-					   -EIO);
+					   (spoilt >> i & 1) != 0 ? -VX_E_CORRUPT : -EIO);
 		}
 	}
 }

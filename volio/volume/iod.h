@@ -101,7 +101,6 @@ struct iod {
 	uint64_t claims;   /* questions of this vxiod about exclusive volumes (V46) */
 	struct loop_timer holders_timer; /* V230 */
 	bool marks_left; /* shared volumes went, and not all of their regions were clean (V16) */
-	bool differs_left; /* ... or one without a log had something to recover (V49) */
 	bool stopping; /* on the way out */
 };
 

@@ -21,7 +21,7 @@ static void map_job_report(struct map_job *job, uint32_t failed, int result)
 
 	volume->recovery_writes -= job->ops->is_shared;
 	if (job->conf == volume->conf) {
-		control_log_errors(volume, failed);
+		control_log_errors(volume, failed, job->has_timed_out ? 0 : job->log.spoilt);
 	}
 	job->ops->done(job, result);
 	volume_map_write_end(volume);

@@ -409,9 +409,6 @@ static void volume_end_fail(struct gather *part)
 			    end->volume->conf->group, end->volume->conf->name);
 		end->volume->group->iod->marks_left |= end->volume->group->shared;
 	}
-	if (!volume_is_equal(end->volume) && !end->volume->conf->is_new && !MUTANT(V49_SAID)) {
-		end->volume->group->iod->differs_left |= end->volume->group->shared;
-	}
 	gather_begin(&end->part, volume_end_devices, end);
 	volume_call(end->volume, gate_run_fail, 0, end->error, &end->part);
 	if (end->volume->busy > 0) { /* V54: the last save may have timed out. */
@@ -439,6 +436,7 @@ void volume_remove(struct volume *volume, bool clean, int error, struct gather *
 	assert(!volume_is_leaving(volume));
 	volume->removal = clean ? REMOVAL_CLEAN : REMOVAL_FAILS;
 	loop_timer_cancel(&volume->saver.timer);
+	loop_timer_cancel(&volume->map_timer);
 	openings_end(volume, -ENODEV, "");
 	holder_follow(volume);
 	volume_ops(volume)->removing(volume);
@@ -537,6 +535,7 @@ static bool gate_is_passive(const struct volume *volume)
 
 void volume_await_view(struct volume *volume, bool reads_source)
 {
+	volume->has_other_writer = reads_source;
 	volume_call(volume, gate_run_await_view,
 		    (reads_source ? AWAIT_READS_SOURCE : 0) | (gate_is_passive(volume) ? AWAIT_PASSIVE : 0), 0, NULL);
 }
@@ -630,7 +629,7 @@ static void volume_applied(struct lane_call *call)
 		bool is_due = volume->window == WINDOW_RECOVERS || volume->saver.has_flushed || volume->log_lost ||
 			      volume->map == NULL || bits_count(volume->map, old->regions) > 0;
 
-		volume->copied_ms = is_due ? clock_ms() : volume->window_ms;
+		volume->copied_ms = is_due ? clock_ms() : volume->window_ms ?: 1; /* 0 would mean no generation */
 	}
 	volume->conf = conf;
 	volume->zeroed = 0;

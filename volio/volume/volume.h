@@ -45,6 +45,8 @@ struct volume_ops {
 	void (*bad_block)(struct volume *volume, uint64_t plex_rid, uint64_t offset, uint64_t length);
 	/* V242: requests wait for chunks of blank space. */
 	void (*wants_zeroes)(struct volume *volume);
+	/* V243: a volume has tried again to read its maps. */
+	void (*maps_read)(struct iod *iod);
 	/* V12: a failed write has left regions out of sync. The mail is that of a struct vio_stuck. */
 	void (*out_of_sync)(struct mail *mail);
 	/* V131: the I/O thread hands over a request of a linked volume (engine/deferral.h). */
@@ -128,7 +130,6 @@ struct volume {
 	uint64_t map_sequence; /* of the map on disk */
 	struct fine_map fine;  /* V180: of that map */
 	bool maps_ready;       /* the maps were read or made since the volume was loaded */
-	bool equal;	       /* nobody used it before, and its plexes do not differ: until then (V49) */
 	struct stale stale;    /* what the plexes that are being attached lack (V31) */
 	struct differs differs;
 	enum window_state window;
@@ -163,6 +164,7 @@ struct volume {
 	struct opening_list openings; /* that wait */
 	struct exclusive exclusive;   /* what for, unless it is closed */
 	enum fencing_state fencing;
+	bool has_other_writer; /* V206: another node may write it meanwhile */
 	bool owns_window; /* V206: its I/O goes on, and its window is that of a resync or verification of this node */
 	bool closed;	  /* a transaction makes it exclusive: opens wait until that is over (V46) */
 	bool is_kept;	  /* ... and this node is its only user (V236) */
@@ -170,6 +172,8 @@ struct volume {
 	bool is_saved;	  /* volume_save() has run since the volume was suspended (T28) */
 	struct bad_blocks bad_blocks;
 	enum map_read_state map_read;
+	struct loop_timer map_timer; /* V243: for the next try */
+	uint32_t map_tries;
 	bool log_lost;	  /* its log lacks marks of a leaver: all of it is to be recovered (V15) */
 	uint32_t busy;	  /* jobs and copies that use it */
 	struct gather *busy_waiter;

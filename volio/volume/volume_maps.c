@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The maps of a volume: read from its log, handed to its lane, cleared as a resync goes on. */
 #include "base/proto.h"
+#include "base/timeouts.h"
 #include "volio/maps/map_shared.h"
 #include "volio/volume/volume.h"
 
@@ -96,7 +97,7 @@ static void maps_given(struct lane_call *call)
 	free(read->maps.recover); /* the one before */
 	vio_log_free(read->maps.log);
 	volume->maps_ready = true;
-	volume->equal = false;
+	volume->map_tries = 0;
 	if (volume->map_read == MAP_READ_OUTDATED && volume->conf->regions > 0) {
 		volume_clear_map(volume, 0, volume->conf->regions - 1, false);
 		if (volume->differs.told != NULL) { /* after that */
@@ -145,6 +146,44 @@ static void maps_give(struct maps_read *read)
 	lane_call_send(&maps->call);
 }
 
+static void maps_plan_retry(struct volume *volume);
+
+static void maps_on_retried(struct gather *gather)
+{
+	struct iod *iod = gather->ctx;
+
+	free(gather);
+	iod->volume_ops->maps_read(iod);
+}
+
+/* A load and a view read the maps by themselves. */
+static void maps_on_retry(void *ctx)
+{
+	struct volume *volume = ctx;
+
+	if (volume->maps_ready) {
+		return;
+	}
+	if (volume->holds != VIO_HOLD_MAPS || volume_reads_maps(volume) || volume->busy > 0) {
+		maps_plan_retry(volume);
+		return;
+	}
+
+	struct gather *gather = record_alloc(1, sizeof(*gather));
+
+	gather_begin(gather, maps_on_retried, volume->group->iod);
+	volume_read_maps(volume, true, gather);
+	gather_end(gather, 0, NULL);
+}
+
+/* V243: a node that does not know its slot would mark all of the blank space as written. */
+static void maps_plan_retry(struct volume *volume)
+{
+	if (!volume_is_leaving(volume)) {
+		loop_timer_set(volume->group->iod->loop, &volume->map_timer, VX_TASK_MS, maps_on_retry, volume);
+	}
+}
+
 static void maps_done(struct worker_job *job)
 {
 	struct maps_read *read = (struct maps_read *)job;
@@ -164,7 +203,22 @@ static void maps_done(struct worker_job *job)
 		return;
 	}
 	drl_disk_tell_damage(&read->disk);
-	control_log_errors(volume, read->disk.failed);
+
+	/* V243: logs that stay unreadable for longer than an outage count as damaged. */
+	const bool is_unreadable = read->disk.corrupt && conf->chunks != NULL && !LIFE_MUTANT(V243_LOAD);
+	/* No load waits for a later try, so that must not overtake the configuration which it brings. */
+	const bool is_overtaken = volume->map_tries > 0 && volume->holds != VIO_HOLD_MAPS;
+	const bool waits = read->first && (is_unreadable || is_overtaken);
+
+	volume->map_tries += waits;
+	control_log_errors(volume, read->disk.failed,
+			   volume->map_tries > volume->vio->outage_ms / VX_TASK_MS ? read->disk.failed : read->disk.spoilt);
+	if (waits) {
+		volume_hold(volume, VIO_HOLD_MAPS, NULL);
+		maps_plan_retry(volume);
+		maps_end(read, 0);
+		return;
+	}
 	if (read->first) {
 		const struct vio_log_start start = {
 			.slot = read->slot,

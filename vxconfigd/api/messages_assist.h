@@ -15,7 +15,8 @@
 	X(STORAGE_NONE, 1604, NOSPACE, "Disk group %s: cannot allocate space: the command leaves no disk that may be used") \
 	X(VOLUME_TAG_UNKNOWN, 1605, NOTFOUND, "Volume %s: has no tag %s (vxassist -g %s listtag)") \
 	X(NEW_SPACE_ZEROING, 1640, BUSY, "Volume %s: its new space is being filled with zeroes; try again when that has ended (vxrecover -g %s -s %s waits for it)") \
-	X(GROWTH_ZEROES_CUT, 1641, INVAL, "Volume %s: has shrunk within the last day, and this command would fill what was cut off with zeroes; add init=active to get that data back, or init=zero if it may go") \
+	X(GROWTH_ZEROES_CUT, 1641, INVAL, "Volume %s: has shrunk within the last day, and this command would fill what was cut off with zeroes; give vxassist init=active to get that data back, or -f if it may go") \
+	X(NEW_SPACE_UNDECIDED, 1642, INVAL, "Volume %s: nothing tells any more which of its new space was zeroed, so that may show old data of other volumes; vxvol -g %s init active %s accepts that (vxvol(8) has the other ways)") \
 	X(VOLUME_ZEROING, 1606, BUSY, "Volume %s: is being filled with zeroes; try again when that has ended (vxtask list)")
 
 /* Only the utilities print these. X(name, number, severity, exit code, format) */

@@ -131,12 +131,17 @@ bool attribute_is_size(const ProtobufCFieldDescriptor *field)
 	       strcmp(last, "width") == 0;
 }
 
+static bool field_has_64_bits(const ProtobufCFieldDescriptor *field)
+{
+	return field->type == PROTOBUF_C_TYPE_UINT64 || field->type == PROTOBUF_C_TYPE_FIXED64;
+}
+
 static size_t field_value_size(const ProtobufCFieldDescriptor *field)
 {
 	if (field->type == PROTOBUF_C_TYPE_STRING || field->type == PROTOBUF_C_TYPE_MESSAGE) {
 		return sizeof(void *);
 	}
-	return field->type == PROTOBUF_C_TYPE_UINT64 ? sizeof(uint64_t) : sizeof(uint32_t);
+	return field_has_64_bits(field) ? sizeof(uint64_t) : sizeof(uint32_t);
 }
 
 /* ---- writing ---- */
@@ -181,7 +186,7 @@ static void tag_write(const char *name, const Vx__Tag *tag, FILE *out)
 	free(text);
 }
 
-/* V138: a description only says that the plexes lack data, so it is read as an invalid link. */
+/* V138: this only says that the plexes lack data, so it is read as an invalid link. */
 static void link_write_kind(const char *name, const Vx__Link *link, FILE *out)
 {
 	if (link != NULL) {
@@ -192,10 +197,9 @@ static void link_write_kind(const char *name, const Vx__Link *link, FILE *out)
 	}
 }
 
-static void value_write(const ProtobufCFieldDescriptor *field, const void *value, FILE *out)
+static void value_write(const char *name, const ProtobufCFieldDescriptor *field, const void *value,
+			FILE *out)
 {
-	const char *name = attribute_name(field);
-
 	if (field->type == PROTOBUF_C_TYPE_STRING) {
 		attribute_write_text(name, *(char *const *)value, out);
 	} else if (field->descriptor == &vx__tag__descriptor) {
@@ -209,7 +213,7 @@ static void value_write(const ProtobufCFieldDescriptor *field, const void *value
 			field->descriptor, *(const int *)value);
 
 		attribute_write_text(name, known != NULL ? enum_word(known) : "UNKNOWN", out);
-	} else if (field->type == PROTOBUF_C_TYPE_UINT64) {
+	} else if (field_has_64_bits(field)) {
 		fprintf(out, "\t%s=%" PRIu64 "\n", name, *(const uint64_t *)value);
 	} else if (field->type == PROTOBUF_C_TYPE_UINT32) {
 		fprintf(out, strcmp(name, "mode") == 0 ? "\t%s=%#o\n" : "\t%s=%u\n", name,
@@ -238,11 +242,29 @@ void attribute_write(const ProtobufCMessage *message, const ProtobufCFieldDescri
 		size_t count = *(const size_t *)((const char *)message + field->quantifier_offset);
 
 		for (size_t i = 0; i < count; i++) {
-			value_write(field, *(char *const *)place + i * field_value_size(field),
-				    out);
+			value_write(attribute_name(field), field,
+				    *(char *const *)place + i * field_value_size(field), out);
 		}
 	} else if (!brief || !value_is_empty(field, place)) {
-		value_write(field, place, out);
+		value_write(attribute_name(field), field, place, out);
+	}
+}
+
+void attribute_write_part(const char *prefix, const void *part, FILE *out)
+{
+	const ProtobufCMessage *message = part;
+
+	for (unsigned int i = 0; message != NULL && i < message->descriptor->n_fields; i++) {
+		const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
+		const void *place = (const char *)part + field->offset;
+		char name[VX_WORD_MAX];
+
+		snprintf(name, sizeof(name), "%s.%s", prefix, field->name);
+		if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
+			attribute_write_part(name, *(void *const *)place, out);
+		} else if (!value_is_empty(field, place)) {
+			value_write(name, field, place, out);
+		}
 	}
 }
 
@@ -329,7 +351,7 @@ static const char *integer_read(const ProtobufCFieldDescriptor *field, const cha
 			       ? NULL
 			       : "a number of sectors, or a size such as 200m,";
 	}
-	if (field->type == PROTOBUF_C_TYPE_UINT64) {
+	if (field_has_64_bits(field)) {
 		return attribute_read_number(value, 10, UINT64_MAX, place) ? NULL : "a number";
 	}
 	if (field->type != PROTOBUF_C_TYPE_UINT32 ||
@@ -338,6 +360,33 @@ static const char *integer_read(const ProtobufCFieldDescriptor *field, const cha
 	}
 	*(uint32_t *)place = (uint32_t)number;
 	return NULL;
+}
+
+const ProtobufCFieldDescriptor *attribute_find_part(ProtobufCMessage **message, const char *key)
+{
+	const size_t length = strcspn(key, ".");
+	char name[VX_WORD_MAX];
+
+	snprintf(name, sizeof(name), "%.*s", (int)length, key);
+
+	const ProtobufCFieldDescriptor *field = attribute_find((*message)->descriptor, name);
+	const ProtobufCMessageDescriptor *type = field != NULL ? field->descriptor : NULL;
+
+	if (key[length] == '\0') {
+		return field;
+	}
+	if (type != &vx__link__descriptor && type != &vx__link_base__descriptor &&
+	    type != &vx__store__descriptor) {
+		return NULL;
+	}
+
+	ProtobufCMessage **part = (ProtobufCMessage **)((char *)*message + field->offset);
+
+	if (*part == NULL) {
+		protobuf_c_message_init(type, *part = record_alloc(1, type->sizeof_message));
+	}
+	*message = *part;
+	return attribute_find_part(message, key + length + 1);
 }
 
 const char *attribute_read(ProtobufCMessage *message, const ProtobufCFieldDescriptor *field,

@@ -35,4 +35,11 @@ const char *attribute_read(ProtobufCMessage *message, const ProtobufCFieldDescri
 bool attribute_read_size(const char *value, uint64_t *out_sectors);
 bool attribute_read_number(const char *value, int base, uint64_t max, uint64_t *out_number);
 
+/* V146: a backup also has the link and the store of a volume, as in "link.id=7". part may be NULL.
+ */
+void attribute_write_part(const char *prefix, const void *part, FILE *out);
+/* Finds the field of such a key, and moves *message to the part that has it. Returns NULL if none.
+ */
+const ProtobufCFieldDescriptor *attribute_find_part(ProtobufCMessage **message, const char *key);
+
 #endif

@@ -284,7 +284,7 @@ static int reader_field(struct description_reader *reader, ProtobufCMessage *mes
 	const char *needed;
 
 	assert(of_head ? GIVEN_HEAD + index < GIVEN_DISK : index < GIVEN_HEAD);
-	if (field->label != PROTOBUF_C_LABEL_REPEATED &&
+	if (field->label != PROTOBUF_C_LABEL_REPEATED && strchr(key, '.') == NULL &&
 	    reader_mark(reader, key, of_head ? GIVEN_HEAD + index : index) != 0) {
 		return -VX_E_SYNTAX;
 	}
@@ -314,7 +314,7 @@ int reader_attribute(struct description_reader *reader, const char *key, char *v
 		}
 	}
 	message = item_message(reader->item);
-	field = attribute_find(message->descriptor, key);
+	field = attribute_find_part(&message, key);
 	if (field == NULL && message->descriptor == &vx__dg__descriptor &&
 	    strcasecmp(key, "item") != 0) {
 		message = &reader->description->base;

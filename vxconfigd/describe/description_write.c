@@ -251,7 +251,10 @@ void description_write_backup(const Vx__Config *config, const Vx__Description *h
 		description_write_record(writer, dm);
 	}
 	for_each_volume (vol, config) {
-		description_write_record(writer, vol);
+		description_write_attributes(writer, vol);
+		attribute_write_part("link", vol->link, out);
+		attribute_write_part("store", vol->store, out);
+		fputc('\n', out);
 		backup_write_plexes(writer, vol->rid);
 	}
 	backup_write_plexes(writer, 0);

@@ -197,8 +197,8 @@ static const struct disk_stamp *opening_stamp_of(void *ctx, const char *diskid)
 	return &opening->stamp;
 }
 
-bool gone_detach_stale(struct configd *configd, Vx__Config *config)
+void gone_detach_stale(struct configd *configd, Vx__Config *config)
 {
-	return setback_open(config, opening_stamp_of,
-			    &(struct opening){ .disks = configd->disks, .config = config });
+	(void)setback_open(config, opening_stamp_of,
+			   &(struct opening){ .disks = configd->disks, .config = config });
 }

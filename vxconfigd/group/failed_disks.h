@@ -28,7 +28,7 @@ void gone_hear(struct configd *configd, const Vx__CfgState *state);
 /* The master of a new view detaches what lies on the disks that the members have missed. */
 void gone_detach_missed(struct configd *configd, Vx__Config *config);
 /* setback_open() for a group in which no master writes heartbeats, so that those compare too. */
-bool gone_detach_stale(struct configd *configd, Vx__Config *config);
+void gone_detach_stale(struct configd *configd, Vx__Config *config);
 /* For plan_gone(), with a note as ctx. */
 bool gone_is_trusted(void *ctx, const char *diskid);
 /* The group has other records: its note ends if they say all. */

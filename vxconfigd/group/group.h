@@ -88,7 +88,6 @@ struct group {
 	uint64_t rerouted_ms; /* V194: when vxiod last got other paths */
 	struct touched touched; /* since then, and what it did not take, for it had let go of its volumes */
 	bool is_imported; /* what it will be told next: the group was imported just now (V26) */
-	bool equal; /* what it will be told next: plexes are equal, for nobody used the group (V49) */
 
 	struct txn txn;
 	struct group_work work;

@@ -113,7 +113,6 @@ static void group_tell_whole(struct group *group, struct group_load_call *call)
 	group_lease_set_disks(configd, group->config);
 	config.n_outcome = 0; /* who asked for what is no business of vxiod's */
 	load.config = &config;
-	load.equal = group->equal;
 	load.is_imported = group->is_imported;
 	load.site = (char *)node_site();
 	load.force = true; /* whether a volume may go was asked before (T2) */
@@ -131,7 +130,7 @@ static void group_tell_whole(struct group *group, struct group_load_call *call)
 					   .disks = load.n_path,
 					   .paths = group_paths_hash(load.path, load.n_path) };
 	group->touched = (struct touched){ 0 };
-	group->equal = group->is_imported = false;
+	group->is_imported = false;
 	call->change = false;
 	iod_call(configd->iod, &msg, group_on_loaded, call);
 	group_paths_free(load.path, load.n_path);

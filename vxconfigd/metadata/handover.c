@@ -4,7 +4,6 @@
 
 #include <string.h>
 
-#include "base/model/new_space.h"
 #include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
@@ -15,6 +14,7 @@
 #include "vxconfigd/metadata/snapshot/since.h"
 #include "vxconfigd/metadata/volume/failure_domain.h"
 #include "vxconfigd/metadata/volume/losses.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 
 struct sight {
 	const Vx__Config *config;
@@ -294,7 +294,7 @@ void handover_start(Vx__Config *config, const Vx__Vol *vol,
 	}
 	for_each_part (part, config, vol) {
 		for_each_plex_of (plex, config, part) {
-			if (!plex_is_detached(plex) &&
+			if (!plex_is_detached(plex) && !new_space_needs_log(config, plex) &&
 			    !plex_is_accessible(config, plex, is_seen, ctx)) {
 				losses_detach(config, plex);
 			}

@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
@@ -95,7 +96,15 @@ void recreate_links(Vx__Config *config, uint64_t first_rid)
 			continue;
 		}
 		vol->linked = whole != NULL && whole->link != NULL ? whole->rid : 0;
+		proto_free(vol->store);
+		vol->store = NULL;
 		if (vol->link != NULL) {
+			const Vx__LinkKind kind = vol->link->kind;
+
+			proto_free(vol->link);
+			vol->link = PROTO_NEW(vx__link, Vx__Link);
+			vol->link->kind = kind;
+			vol->link->fault = VX__LINK_FAULT__LINK_LOST;
 			vol->link->id = vol->rid;
 			vol->link->len = vol->len;
 		}
@@ -134,7 +143,6 @@ void recreate_records(Vx__Config *config, uint64_t first_rid)
 		}
 	}
 	free(has_source);
-	recreate_links(config, first_rid);
 }
 
 void recreate_as_undecided(Vx__Config *config)

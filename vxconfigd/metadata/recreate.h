@@ -21,7 +21,7 @@ void recreate_as_stale(Vx__Config *config, Vx__Plex *plex);
 /* V100: makes each volume with several data plexes wait for a comparison or a choice. */
 void recreate_as_undecided(Vx__Config *config);
 
-/* V138: completes the invalid links that a description gives. recreate_records() does that too. */
+/* V138: makes the links of those volumes invalid, and their stores ordinary volumes. */
 void recreate_links(Vx__Config *config, uint64_t first_rid);
 
 #endif

@@ -13,6 +13,7 @@
 #include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/losses.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
@@ -201,6 +202,7 @@ bool setback_open(Vx__Config *config, setback_stamp_of *stamp_of, void *ctx)
 		plex_change(config_plex_rid(before, setback.plex_rid[i]), PLEX_DISABLE);
 	}
 	config_follow(before, config);
+	new_space_stop_undecided(config);
 	proto_free(before);
 	setback_free(&setback);
 	return true;

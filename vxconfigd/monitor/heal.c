@@ -253,9 +253,7 @@ static void group_tick(struct heal_group *heal, bool has_same_members)
 	if (heal->settings->heartbeat) {
 		heartbeats_write(&heal->heartbeats, group, repair_is_due(heal));
 	}
-	if (is_fss) {
-		volumes_start_waiting(heal, group);
-	}
+	volumes_start_waiting(heal, group);
 	if (heal->pass == NULL) {
 		heal_pass_begin(heal, group);
 	}
@@ -292,7 +290,7 @@ void heal_start_waiting(struct configd *configd)
 	     heal = LIST_NEXT(heal, link)) {
 		const struct group *group = heal_group_mastered(heal);
 
-		if (group != NULL && group->config->dg->fss) {
+		if (group != NULL) {
 			volumes_start_waiting(heal, group);
 		}
 	}

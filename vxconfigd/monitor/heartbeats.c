@@ -15,9 +15,11 @@
 #include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/setback.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/metadata/volume/reattach.h"
 #include "vxconfigd/monitor/failing.h"
 #include "vxconfigd/monitor/gone.h"
+#include "vxconfigd/monitor/internal.h"
 #include "vxconfigd/server/server.h"
 
 #define REFUSALS_TO_FAIL 3
@@ -106,6 +108,16 @@ static void beat_on_lost(struct heartbeat_disk *disk, struct group *group)
 			     disk->history.interrupted ? disk->good_rid : UINT64_MAX)) {
 		gone_add(&group->lost, disk->diskid);
 		gone_review(group);
+	}
+	for_each_subdisk (sd, group->config) { /* V243: an old log would have data zeroed. */
+		const Vx__Plex *plex = subdisk_plex(group->config, sd);
+
+		if (subdisk_disk(group->config, sd) == dm && plex != NULL &&
+		    new_space_needs_log(group->config, plex) && !LIFE_MUTANT(V243_ROLLBACK)) {
+			internal_for_volume(disk->configd, INTERNAL_PLEXERROR, group->dgid,
+					    plex->vol_rid, (const uint64_t[]){ plex->rid, true },
+					    2);
+		}
 	}
 }
 

@@ -207,7 +207,9 @@ static void plex_error_report(struct configd *configd, const Vx__IodPlexError *e
 		return;
 	}
 	detach_policy_note(&configd->lost, event->plex_rid, clock_ms());
-	if (plex != NULL && plex->is_log) {
+	if (event->error == -VX_E_CORRUPT) {
+		internal_for_volume(configd, INTERNAL_PLEXERROR, event->dgid, event->vol_rid, (const uint64_t[]){ event->plex_rid, true }, 2);
+	} else if (plex != NULL && plex->is_log) {
 		event_log_failed(configd, group->config, event);
 	} else {
 		internal_for_volume(configd, INTERNAL_PLEXERROR, event->dgid, event->vol_rid, &event->plex_rid, 1);

@@ -63,7 +63,8 @@ static bool volume_stops_before_close(const Vx__Config *config, const Vx__Vol *v
 	for_each_part (part, config, vol) {
 		const struct plex_counts plexes = volume_plexes(config, part);
 
-		if (plexes.current > 1 && plexes.logs_valid < 2 && !LIFE_MUTANT(T31_UNLOGGED)) {
+		if (plexes.current > 1 && plexes.logs_valid < (config->dg->fss ? 2 : 1) &&
+		    !LIFE_MUTANT(T31_UNLOGGED)) {
 			return true;
 		}
 		for_each_plex_of (plex, config, part) {

@@ -212,7 +212,6 @@ static void adopt_content(struct adopt *adopt, struct group *group, Vx__Config *
 	} else {
 		outcome_settle(group);
 	}
-	group->equal = adopt->view->equal;
 	group_load(group, adopt_on_loaded, adopt_new(configd, adopt->view));
 	adopt_resolve(group, adopt->view); /* after the load: it resumes what was suspended */
 	group->taking_over = false;

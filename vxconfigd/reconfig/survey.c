@@ -18,7 +18,6 @@
 #include "vxconfigd/reconfig/cfg_part.h"
 #include "vxconfigd/group/closing.h"
 #include "vxconfigd/metadata/placement/hosts.h"
-#include "vxconfigd/metadata/volume/equal.h"
 #include "vxconfigd/group/private.h"
 #include "vxconfigd/reconfig/look.h"
 #include "vxconfigd/request/request_queue.h"
@@ -453,13 +452,12 @@ static bool survey_goes_on(void *ctx)
 	return survey_is_asked_for(item->survey);
 }
 
-/* A checkpoint of the same content that names nobody (R12, D24). */
+/* A checkpoint of the same content that names nobody (R12). */
 static void survey_on_stamped(void *ctx)
 {
 	struct survey_group *item = ctx;
 	struct configd *configd = item->survey->configd;
 	const struct group *group = survey_goes_on(item) ? group_find(configd, item->dgid) : NULL;
-	Vx__Checkpoint content = VX__CHECKPOINT__INIT;
 	struct copies *copies;
 
 	if (group == NULL || group->state != GROUP_ENABLED) {
@@ -471,11 +469,7 @@ static void survey_on_stamped(void *ctx)
 		survey_on_closed(item, -VX_E_NODISK, "it has no disk for a copy");
 		return;
 	}
-	content.config = group->config;
-	content.equal = item->survey->run->equal &&
-			!group_is_loading(configd, group_load_serial(configd)) &&
-			equal_holds(group->config, &group->touched);
-	copies_close(copies, &content, survey_on_closed, item);
+	copies_close(copies, group->config, survey_on_closed, item);
 }
 
 /* The last member leaves. It has just looked at the disks: none that hangs gets a stamp (D25). */

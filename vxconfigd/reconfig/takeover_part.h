@@ -16,7 +16,6 @@ struct takeover_group {
 	bool ours;	    /* a disk that a node sees says that it is this cluster's */
 	bool splits;	    /* a split was making it (D50) */
 	uint64_t rival_epoch; /* the highest that a member reports (D30) */
-	bool equal;	    /* nobody used it since all had left, and its plexes are equal (V49) */
 	bool forced;	    /* the copies and disks that are seen are all there is */
 	bool is_chosen;	    /* the administrator has chosen a side (D40) */
 	bool second_read;   /* the first one decided, this one leaves out what does not count */

@@ -70,7 +70,6 @@ static Vx__GroupView *takeover_group_view(const struct takeover_group *item)
 	view->base_epoch = decision->base_epoch;
 	view->base_seq = decision->base_seq;
 	view->by_sight = takeover_by_sight(item);
-	view->equal = item->equal;
 	view->history = group_history_copy(item->run->configd, item->dgid);
 	if (item->error != 0) {
 		proto_string_set(&view->disabled, item->reason);
@@ -397,7 +396,6 @@ static void takeover_on_read(void *ctx, struct copies_found *found)
 			takeover_end(item, -VX_E_MINORITY, "this host has not got the leases of enough of its disks");
 			return;
 		}
-		item->equal = found->equal && !item->runs;
 		item->config = found->config;
 		found->config = NULL;
 		takeover_store(item);

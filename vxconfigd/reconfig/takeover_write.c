@@ -14,7 +14,6 @@
 #include "vxconfigd/group/exports.h"
 #include "vxconfigd/metadata/placement/copies_place.h"
 #include "vxconfigd/metadata/placement/hosts.h"
-#include "vxconfigd/metadata/volume/equal.h"
 #include "vxconfigd/metadata/follow.h"
 #include "vxconfigd/metadata/volume/full_copy.h"
 #include "vxconfigd/metadata/volume/losses.h"
@@ -52,7 +51,6 @@ static void takeover_load_first(struct takeover_group *item)
 	group_lease_set_disks(configd, item->config);
 	load.config = item->config;
 	load.first = true;
-	load.equal = item->equal;
 	load.n_path = group_paths(configd, item->config, &load.path);
 	msg.body_case = VX__IPC__BODY_IOD_LOAD;
 	msg.iod_load = &load;
@@ -261,10 +259,9 @@ void takeover_store(struct takeover_group *item)
 		group_history_fork(configd, item->config,
 				   item->config->seq + (item->decision.base == TAKEOVER_RUNNING), item->is_chosen);
 	}
-	if (!item->runs && gone_detach_stale(configd, item->config)) {
-		item->equal = false; /* a log may have gone, with what it knew */
+	if (!item->runs) {
+		gone_detach_stale(configd, item->config);
 	}
-	item->equal = item->equal && equal_counts(item->config, disk_is_seen, configd->disks);
 
 	/* V146: members that still run the group know that no newer configuration was lost. */
 	const bool is_newest = !item->forced || (item->runs && item->decision.base == TAKEOVER_RUNNING && !LIFE_MUTANT(V146_RUNNING));

@@ -10,6 +10,7 @@
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/group/partition.h"
 #include "vxconfigd/metadata/volume/detach_policy.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/plan/disk/plan_health.h"
 #include "vxconfigd/plan/disk/plan_replace.h"
 #include "vxconfigd/plan/plan_event.h"
@@ -39,9 +40,18 @@ static int plex_error(struct work *work, struct plan **out_plan)
 {
 	work->req->configd->ops->disk_suspected(work->req->configd);
 
+	/* V243: blank space waits for its last log, unless that has lost its content. */
+	const Vx__Plex *plex = config_plex_rid(work->config, work->operand[1]);
+	const bool is_spoilt = work->operand[2] != 0;
+
+	if (plex != NULL && !is_spoilt && new_space_needs_log(work->config, plex) &&
+	    !LIFE_MUTANT(V243_ERROR)) {
+		return -VX_E_LAST;
+	}
+
 	const int error = plan_detach(work->config, work->operand[0], work->operand[1], out_plan);
 
-	if (error == 0 && detach_policy_asks(work->config, work->operand[1])) {
+	if (error == 0 && !is_spoilt && detach_policy_asks(work->config, work->operand[1])) {
 		work->lost_plex = work->operand[1];
 	}
 	return error;

@@ -277,10 +277,15 @@ static bool group_can_hand_over(const struct group *group)
 }
 
 /* A deport ends a temporary name, and must not interrupt a move between groups. */
+static bool group_can_end(const struct group *group)
+{
+	return !group->gone && group->state == GROUP_ENABLED &&
+	       group->config->dg->transit == NULL && !dg_name_is_temporary(group->config->dg);
+}
+
 static bool group_can_close(const struct group *group)
 {
-	return group_can_hand_over(group) && group->config->dg->transit == NULL &&
-	       !dg_name_is_temporary(group->config->dg) && !LIFE_MUTANT(T31_CLOSE);
+	return group_has_hosts(group) && group_can_end(group) && !LIFE_MUTANT(T31_CLOSE);
 }
 
 /* Returns true if the member reaches a disk of the group without another host. */
@@ -324,7 +329,7 @@ static bool group_needs_handover(const struct group *group)
 /* T31: the last member closes its groups by leaving (D25), so it only stops their volumes. */
 static bool group_has_last_member(const struct group *group)
 {
-	return group_can_close(group) && group->configd->cluster.view->n_member == 1;
+	return group_can_end(group) && group->configd->cluster.view->n_member == 1;
 }
 
 static bool has_group(const struct question *question, bool (*is_fit)(const struct group *group))

@@ -7,6 +7,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/mutant.h"
 #include "base/text.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/describe/description_index.h"
@@ -16,6 +17,7 @@
 #include "vxconfigd/group/group_lease.h"
 #include "vxconfigd/group/group_move_state.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/recreate.h"
 #include "vxconfigd/plan/group/restore_config.h"
 #include "vxconfigd/server/server.h"
 #include "vxconfigd/store/restore_devices.h"
@@ -29,7 +31,8 @@ struct restore {
 	struct disk_setup_mark *mark; /* of each target: no change may take it meanwhile (T16) */
 	bool force, dry_run;
 	bool lacks_disk;
-	bool writing; /* the worker has begun to write */
+	bool is_remembered; /* The backup has the last version that this node has seen. */
+	bool writing;	    /* the worker has begun to write */
 	int error;
 };
 
@@ -90,9 +93,19 @@ static void restore_run(struct worker_job *job)
 	struct restore_write *write = &restore->write;
 
 	restore->error = restore_examine(write);
+
+	/* V146: under a later configuration an origin may have been written without its copies. */
+	const bool is_last =
+		restore->is_remembered && write->newer_epoch == 0 && !restore->lacks_disk;
+
+	restore->reply->keeps_links =
+		is_last || restore_is_newest(write) || LIFE_MUTANT(V146_RESTORE);
 	if (restore->error == 0 && !restore->dry_run &&
 	    (write->newer_epoch == 0 || restore->force)) {
 		restore_config_recreate(write->config, restore_is_newest(write));
+		if (!restore->reply->keeps_links) {
+			recreate_links(write->config, 0);
+		}
 		restore_place_copies(write);
 		restore_set_version(restore);
 		restore->writing = true;
@@ -312,6 +325,8 @@ static void restore_begin(void *ctx, bool owner_is_alive)
 	}
 	if (memory_get(configd->memory, restore->write.config->dg->dgid, &known)) {
 		restore_note_version(&restore->write, known.epoch, known.seq);
+		restore->is_remembered = known.epoch == restore->write.config->epoch &&
+					 known.seq == restore->write.config->seq;
 	}
 	restore->job.run = restore_run;
 	restore->job.done = restore_done;

@@ -703,10 +703,13 @@ void copies_checkpoint(struct copies *copies, const Vx__Config *config, Vx__Memb
 	checkpoint_queue(copies, &content, false, done, ctx);
 }
 
-void copies_close(struct copies *copies, const Vx__Checkpoint *content,
+void copies_close(struct copies *copies, const Vx__Config *config,
 		  void (*done)(void *ctx, int error, const char *reason), void *ctx)
 {
-	checkpoint_queue(copies, content, true, done, ctx);
+	Vx__Checkpoint content = VX__CHECKPOINT__INIT;
+
+	content.config = (Vx__Config *)config;
+	checkpoint_queue(copies, &content, true, done, ctx);
 }
 
 void copies_append(struct copies *copies, uint64_t epoch, uint64_t seq, const Vx__Change *change,

@@ -488,17 +488,6 @@ static bool decide_is_claimed(const struct decide *decide, char *const *name, si
 	return count == 0 || have >= copies_majority(count);
 }
 
-/* D24: only of the very content that was closed. */
-static bool decide_equal(const struct decide *decide)
-{
-	const struct copy_image *closed = decide->newest_header;
-
-	return closed != NULL && closed->body->equal && closed->body->n_durable == 0 &&
-	       decide->found->error == 0 &&
-	       content_compare(&decide->content[decide->newest],
-			       &(struct content){ closed->header.epoch, closed->header.seq, 0 }) == 0;
-}
-
 void copies_decide(const struct decide_copy *copy, size_t count, uint64_t max_seq, bool force,
 		   struct copies_found *out_found)
 {
@@ -536,7 +525,6 @@ void copies_decide(const struct decide_copy *copy, size_t count, uint64_t max_se
 	    decide_is_claimed(&decide, out_found->before, out_found->before_count)) {
 		out_found->claimed = out_found->max_epoch;
 	}
-	out_found->equal = decide_equal(&decide) && !force;
 }
 
 void copies_found_clear(struct copies_found *found)

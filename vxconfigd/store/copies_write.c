@@ -351,7 +351,6 @@ static struct copies_body *core_body(struct copies_core *core, copies_set enable
 	checkpoint.config = task->content->config;
 	checkpoint.durable = durable->durable;
 	checkpoint.n_durable = durable->n_durable;
-	checkpoint.equal = task->close && task->content->equal;
 	body->users = 1;
 	body->data = private_body_encode(&checkpoint, &body->length, &body->crc);
 	if (body->data == NULL) {

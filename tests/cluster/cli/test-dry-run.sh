@@ -38,7 +38,7 @@ refused_dry() {	# refused_dry NODE NUMBER COMMAND
 lab_start 3 --pacemaker --disks 4 --size 512
 story_need group
 slave=$(slave_nodes | head -n 1)
-check "a volume with two plexes" on a vxassist -g "$GROUP" make v1 20m layout=mirror init=active
+check "a volume with two plexes" on a vxassist -g "$GROUP" make v1 20m layout=mirror,nolog init=active
 check "another one" on a vxassist -g "$GROUP" make v2 10m
 check "it is stopped" on a vxvol -g "$GROUP" stop v2
 D4=$(on a vxdisk -q list | awk '/online invalid/ { print $1 }' | head -n 1)

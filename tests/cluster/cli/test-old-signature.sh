@@ -38,7 +38,7 @@ done
 check "a volume on clean disks gives no warning" is_silent vxassist -g data make v 4m init=active d1
 check "it is removed" remove
 
-for layout in "d1" "layout=mirror d1 d2" "layout=stripe ncol=3 stripeunit=8k" "layout=stripe-mirror ncol=2"; do
+for layout in "d1" "layout=mirror,nolog d1 d2" "layout=stripe ncol=3 stripeunit=8k" "layout=stripe-mirror,nolog ncol=2"; do
 	check "ext4 is left behind: $layout" leave_behind "mkfs.ext4 -qF" "$layout"
 	# shellcheck disable=SC2086 # several attributes
 	check "... and is found" warns a ext4 vxassist -g data make v 4m init=active $layout
@@ -49,7 +49,7 @@ done
 check "the first disk is zeroed" on a sh -ec "vxassist -g data make v 4m init=zero d1; vxedit -g data -rf rm v"
 check "swap is left behind on the second" leave_behind "mkswap -q" d2
 check "a dry run says nothing" is_silent vxassist -g data -n make v 4m init=active d2
-check "a mirror that is not synchronized shows it" warns a swap vxassist -g data make v 4m layout=mirror init=active d1 d2
+check "a mirror that is not synchronized shows it" warns a swap vxassist -g data make v 4m layout=mirror,nolog init=active d1 d2
 check "it is removed" remove
 check "b deactivates the group" on b vxdg -g data set activation=off
 check "b finds it in an exclusive volume" warns b swap vxassist -g data make v 4m init=active exclusive=on d2

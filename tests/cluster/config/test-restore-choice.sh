@@ -40,8 +40,8 @@ lab_start 2 --disks 4 --size 48 --array
 check "both nodes join" start_all
 check "a private group with mirrors of three layouts" on a sh -ec "vxdisk setup d1 d2 d3 d4 privlen=1m; vxdg init data d1 d2 d3 d4
 	vxassist -g data make vol1 4m layout=mirror logtype=none d1 d2
-	vxassist -g data make equal 2m layout=mirror-stripe ncol=2; vxassist -g data make layers 2m layout=stripe-mirror ncol=2
-	vxassist -g data make gone 2m layout=mirror d3 d4; mkfs.ext4 -q $V"
+	vxassist -g data make equal 2m layout=mirror-stripe,nolog ncol=2; vxassist -g data make layers 2m layout=stripe-mirror,nolog ncol=2
+	vxassist -g data make gone 2m layout=mirror,nolog d3 d4; mkfs.ext4 -q $V"
 check "it gets the old data" write_word a old
 equal=$(fill a data/equal) layers=$(fill a data/layers)
 check "a removes a volume, and deports the group" on a sh -ec "vxassist -g data remove volume gone; vxdg deport data"

@@ -128,7 +128,7 @@ check "two come" on b vxassist -g "$GROUP" addlog "$VOLUME" nlog=2 d3 d5
 wait_for 15 "the writers make progress" writers_grow $NODES
 check "no acknowledged write is missing, both plexes are equal" data_is_intact_after_writers
 check "a volume of one plex" on a vxassist -g "$GROUP" make s 20m d1
-check "... gets a mirror" on b vxassist -g "$GROUP" mirror s d5
+check "... gets a mirror" on b vxassist -g "$GROUP" mirror s layout=nolog d5
 wait_for 30 "... which is whole" plex_state_is s-02 ENABLED ACTIVE RW
 check "... and equal" on a "$TREE/tests/tools/plexcmp" "$GROUP" s
 check "... and a log" on c vxassist -g "$GROUP" addlog s

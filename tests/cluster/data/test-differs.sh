@@ -83,7 +83,7 @@ check "disks are set up" on a vxdisk setup d1 d2 d3 d4 d5
 check "the disk group is made" on a vxdg -s init "$GROUP" d1=d1 d2=d2 d3=d3 d4=d4 d5=d5 newvolumes=shared
 
 volume wide
-check "a volume of two disks in each mirror is made" on a vxassist -g "$GROUP" make wide 150m layout=mirror nmirror=2 d1 d2 d3 d4
+check "a volume of two disks in each mirror is made" on a vxassist -g "$GROUP" make wide 150m layout=mirror,nolog nmirror=2 d1 d2 d3 d4
 wait_for 60 "its mirrors are made equal" volume_synced
 echo "# without a log"
 fail_in_parts
@@ -92,7 +92,7 @@ check "it gets a log" on b vxassist -g "$GROUP" addlog wide d5
 fail_in_parts
 
 volume bare
-check "a volume without a log is made" on a vxassist -g "$GROUP" make bare 40m layout=mirror nmirror=2 d1 d2 d3 d4
+check "a volume without a log is made" on a vxassist -g "$GROUP" make bare 40m layout=mirror,nolog nmirror=2 d1 d2 d3 d4
 wait_for 60 "its mirrors are made equal" volume_synced
 check "resyncs are slow" set_resync_delay 3000 a b
 inject "node c loses power" lab crash c

@@ -95,7 +95,7 @@ wait_for 15 "the writers make progress" writers_grow $(others_of "$master")
 # ---- a part of a mirror, and a log ----
 check "a mirror on two disks is added" on "$slave" sh -c \
 	"vxassist -g $GROUP make filler 140m d4 && vxassist -g $GROUP make filler2 140m d5 &&
-	vxassist -g $GROUP mirror $VOLUME layout=concat d4 d5 && vxassist -g $GROUP addlog $VOLUME nlog=1 d5"
+	vxassist -g $GROUP mirror $VOLUME layout=concat,nolog d4 d5 && vxassist -g $GROUP addlog $VOLUME nlog=1 d5"
 wait_for 60 "... and is in sync" plex_state_is vol1-02 ENABLED ACTIVE RW
 check "a move beside the other mirror is refused" fails_with 'd2 has another mirror' \
 	"$slave" vxassist -g "$GROUP" move "$VOLUME" '!d5' d2

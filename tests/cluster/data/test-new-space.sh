@@ -53,14 +53,14 @@ check "both are removed" on a vxassist -g data remove volume v gone
 check "a mirror with change maps is made" on a sh -c "$ASSIST make v 16m layout=mirror logtype=drl"
 check "... and gets a sector near its end" put a end 15000
 check "... which is cut off" on a sh -c "$ASSIST -f shrinkto v 13m"
-check "a growth does not zero that unasked (V247)" fails_with 'add init=active' a sh -c "$ASSIST growto v 16m"
+check "a growth does not zero that unasked (V247)" fails_with 'vxassist init=active' a sh -c "$ASSIST growto v 16m"
 check "init=active grows it back" on a sh -c "$ASSIST growto v 16m init=active"
 wait_for 20 "... b sees that" has_length b 16
 check "... and has the sector" has_only b end 16
 check "it is removed" remove
 
-for layout in layout=concat "layout=stripe ncol=3" layout=mirror "layout=mirror logtype=drl" \
-	"layout=stripe-mirror ncol=2 stripeunit=2m" "layout=stripe-mirror ncol=2 stripeunit=2m logtype=drl"; do
+for layout in layout=concat "layout=stripe ncol=3" layout=mirror,nolog "layout=mirror logtype=drl" \
+	"layout=stripe-mirror,nolog ncol=2 stripeunit=2m" "layout=stripe-mirror ncol=2 stripeunit=2m logtype=drl"; do
 	check "$layout: the disks have old bytes" soil_disks
 	check "... a volume is made, with a slow first resync" on a sh -c "$ASSIST -b -o slow=60000,iosize=64k make v 8m $layout"
 	wait_for 20 "... b has its device" has_length b 8
@@ -93,7 +93,7 @@ check "... b writes a sector" put b one 20000
 check "... a reads only that" has_only a one 24
 check "it is removed" remove
 check "a dry run without a log warns" output_has "has to write the zeroes" on a sh -c "$ASSIST -n make v 1200m layout=nolog d1 2>&1"
-for layout in "d2" "layout=mirror d3 d4"; do
+for layout in "d2" "layout=mirror,nolog d3 d4"; do
 	check "$layout: a small volume is made" on a sh -c "$ASSIST make v 1m $layout"
 	check "... without a log" not output_has LOGONLY on a vxprint -g data -ht v
 	check "... a writes a sector" put a one 900

@@ -85,7 +85,7 @@ check "... byte by byte" plexes_equal
 check "their subdisks on d4 and d5 are gone" not output_has '^sd .* vol1-0[12] +d[45] ' on a vxprint -g "$GROUP" -ht
 
 # ---- without a log, striped, then mirrored ----
-check "a mirror of stripes without a log" on a vxassist -g "$GROUP" make s 30m layout=mirror-stripe ncol=2 d1 d2 d4 d5
+check "a mirror of stripes without a log" on a vxassist -g "$GROUP" make s 30m layout=mirror-stripe,nolog ncol=2 d1 d2 d4 d5
 wait_for 30 "its device is there" size_is s $((30 * 1048576))
 check "a pattern is written" on b sh -c "yes more | dd of=/dev/vx/rdsk/$GROUP/s bs=1M count=30 iflag=fullblock oflag=direct conv=notrunc"
 sum=$(on c sh -c "md5sum </dev/vx/rdsk/$GROUP/s")

@@ -58,7 +58,7 @@ wait_for 20 "only the rest is copied" eval 'on a vxtask --all list --json | tee 
 check "the volume has its data" has_data v
 
 echo "# an attach that nobody pauses, and the loss of all nodes"
-check "a log is added" on a sh -ec "vxassist -g data mirror v d1; vxassist -g data addlog v d1 d2"
+check "a log is added" on a sh -ec "vxassist -g data mirror v layout=nolog d1; vxassist -g data addlog v d1 d2"
 check "a third mirror begins" on a vxassist -g data -b -o slow=200,iosize=256k mirror v d3
 wait_for 30 "it has run for more than 10 s" task_is '.elapsed_ms > 12000'
 check "b writes what was copied" overwrite v

@@ -36,9 +36,9 @@ for v in r1 r2; do
 	check "a mirror with a log: $v" on a vxassist -g "$GROUP" make "$v" 30m layout=mirror logtype=drl d1 d2 d3
 done
 for v in n1 n2; do
-	check "a mirror without one: $v" on a vxassist -g "$GROUP" make "$v" 30m layout=mirror d1 d2
+	check "a mirror without one: $v" on a vxassist -g "$GROUP" make "$v" 30m layout=mirror,nolog d1 d2
 done
-check "a mirror whose log is alone on d6" on a sh -c "vxassist -g $GROUP make damaged 30m layout=mirror d4 d5 &&
+check "a mirror whose log is alone on d6" on a sh -c "vxassist -g $GROUP make damaged 30m layout=mirror,nolog d4 d5 &&
 	vxassist -g $GROUP addlog damaged d6"
 wait_for 60 "the first resyncs have ended" eval '(for VOLUME in $VOLUMES; do volume_synced && DEVICE=/dev/vx/rdsk/$GROUP/$VOLUME device_there || exit 1; done)'
 for disk in d1 d2; do

@@ -54,9 +54,8 @@ check "only the volume in use is left" allocated_between 16 18
 check "... with its data" has_data stays
 
 echo "# a large mirror without a log"
-check "its creation says what a crash would cost" output_has 'big has no dirty region log: .* 512 GiB .* 45 minutes' \
-	on a vxassist -g data make big 512g layout=mirror logtype=none init=active
-check "so does vxdctl check" output_has 'volumes.logs.*data/big' on b sh -c 'vxdctl check --json | jq -c ".findings[]"; true'
+check "it is made" on a vxassist -g data make big 512g layout=mirror logtype=none init=active
+check "vxdctl check says what a crash would cost" output_has 'volumes.logs.*data/big' on b sh -c 'vxdctl check --json | jq -c ".findings[]"; true'
 # Remedy: volumes.logs: Run
 check "it gets a log" on a vxassist -g data addlog big
 check "the finding is gone" not output_has 'volumes.logs' on b sh -c 'vxdctl check --json; true'

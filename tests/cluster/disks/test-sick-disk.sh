@@ -91,8 +91,9 @@ echo "# it hangs under the recovery map"
 for filler in five six; do
 	owned_by_c || check "a volume in between" on a vxassist -g "$GROUP" make $filler 1m d3
 done
-check "a third volume has only its log there" on a sh -c \
-	"vxassist -g $GROUP make third 8m layout=mirror,nolog init=active d1 d3 && vxassist -g $GROUP addlog third nlog=1 d2"
+check "a third volume has only a log there" on a sh -c \
+	"vxassist -g $GROUP make third 8m layout=mirror,nolog init=active d1 d3 && vxassist -g $GROUP addlog third nlog=1 d2 &&
+	vxassist -g $GROUP addlog third d3" # Blank space would wait for its only log (V243).
 check "the path hangs at the next write" lab kill c hangdisk USR1
 check "it grows: the new space is to be made equal" on a vxassist -g "$GROUP" -b growby third 20m d1 d3
 wait_for 60 "the log is detached" output_has "^pl third-03 .*DETACHED" on a vxprint -g "$GROUP" -ht

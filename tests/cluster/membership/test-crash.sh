@@ -48,7 +48,7 @@ change_prepare() {
 		check "the small volume is removed" on a vxassist -g "$GROUP" remove volume "$SMALL"
 	fi
 	if [ "$(small_plexes a)" = 0 ]; then
-		check "the small volume is made" on a vxassist -g "$GROUP" make "$SMALL" 4m layout=mirror nmirror=2
+		check "the small volume is made" on a vxassist -g "$GROUP" make "$SMALL" 4m layout=mirror,nolog nmirror=2
 	fi
 }
 

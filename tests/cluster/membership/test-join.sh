@@ -6,7 +6,7 @@
 #	- a joiner that cannot take part is refused, says why, and freezes nobody (R22); one that may later tries again
 #	- a leave waits, says who has what open, goes on through a reconfiguration, is cancelled; it keeps the node from being master
 #	- vxconfigd is stopped on a slave, on the master, on both; reset is refused
-#	- all nodes leave at once: then mirrors are equal, also without a log (V49); not after a loss of all their power
+#	- all nodes leave at once: then mirrors are equal, also without a log (T31); not after a loss of all their power
 #	- a node that was lost and recovered joins again although the master of the recovery died since
 . "$(dirname "$0")/../../lab/testlib.sh"
 # shellcheck source=tests/story/check.sh

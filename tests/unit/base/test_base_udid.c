@@ -126,6 +126,34 @@ START_TEST(md_is_found_below_a_device)
 }
 END_TEST
 
+/* V191 */
+START_TEST(an_array_is_found_below_a_device)
+{
+	static const char *const stack[][2] = {
+		{ "host2/session1/sdb/sdb1/partition", "1\n" },
+		{ "host3/rport-3:0-1/sdc/size", "8\n" },
+		{ "ata1/sda/size", "8\n" },
+		{ "dm-0/slaves/sdc", "->host3/rport-3:0-1/sdc" },
+		{ "dm-1/slaves/sda", "->ata1/sda" },
+	};
+	static const char *const names[] = { "host2/session1/sdb/sdb1", "dm-0", "ata1/sda",
+					     "dm-1" };
+	char root[TEMP_PATH_MAX];
+	char dir[PATH_MAX];
+
+	temp_template(root);
+	ck_assert_ptr_nonnull(mkdtemp(root));
+	for (size_t i = 0; i < VX_COUNT_OF(stack); i++) {
+		tree_add(root, stack[i][0], stack[i][1]);
+	}
+	for (size_t i = 0; i < VX_COUNT_OF(names); i++) {
+		snprintf(dir, sizeof(dir), "%s/%s", root, names[i]);
+		ck_assert_msg(sysfs_lies_in_array(dir) == (i < 2), "%s", names[i]);
+	}
+	temp_folder_remove(root);
+}
+END_TEST
+
 /* Only NVMe says by this limit that it stores zeroes; loop and others leave it at 0 in any case. */
 START_LOOP_TEST(nvme_without_deallocate_gets_no_holes, 0, 4)
 {

@@ -17,7 +17,7 @@ static const char state[] =
 	" snapshot_of snapshot_time_s origin_since snapshot_since restored sector_bytes maps"
 	" grain_len generation unwritten_from blank blank_from common_len zeroed verified scrub"
 	" reclaims link store linked is_instant log_identity apart shrinks relayout blank_since"
-	" written_in verify_options host_wait new_space is_examined cut_time_s ";
+	" written_in verify_options host_wait new_space is_examined cut_time_s undecided_len ";
 
 static struct sample *s;
 

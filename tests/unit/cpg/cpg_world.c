@@ -140,12 +140,10 @@ static void effect(uint32_t id, struct view_effect *fx)
 		deliver(id, &answer);
 		answer.type = VE_LEFT;
 		answer.unclean = node->unclean;
-		answer.equal = node->equal;
 		break;
 	case FX_CLOSE:
 		w->durable_count = 0;
 		node->closed++;
-		node->closed_equal = fx->u.equal;
 		answer.type = VE_CLOSED;
 		break;
 	case FX_ABORT_LOCAL:

@@ -29,8 +29,7 @@ struct world_node {
 	uint32_t proto_min, proto_max; /* of its program: kept by boot() */
 	struct view_memory memory; /* on its disk: kept by boot() */
 	uint64_t views; /* installed */
-	bool gone, unclean, equal; /* unclean, equal: its vxiod says so when it leaves */
-	bool closed_equal;	   /* ... and so had all, when this node was the last one */
+	bool gone, unclean; /* unclean: its vxiod says so when it leaves */
 	enum view_how gone_how;
 	char gone_reason[VX_REASON_MAX];
 	char refused[VX_REASON_MAX]; /* its wish for another master */

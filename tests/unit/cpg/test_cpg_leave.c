@@ -104,44 +104,6 @@ START_LOOP_TEST(all_leave_at_once, 0, 4)
 }
 END_TEST
 
-/*
- * R12: the last one says that plexes are equal only if all have said so who left since volumes were in use, and
- * nobody was lost. 0: all have; 1 to 3: that one has not; 4: node 3 is lost instead; 5: it left marks behind;
- * 6: node 2 has not, but node 1 had its volumes in a view after that.
- */
-START_LOOP_TEST(all_say_that_plexes_are_equal, 0, 7)
-{
-	bool equal = false;
-
-	w->always_quorate = true;
-	three_today();
-	for (int i = 0; i < 3; i++) {
-		w->node[i].equal = _i != i + 1 && (_i != 6 || i != 1);
-	}
-	w->node[2].unclean = _i == 5;
-	if (_i == 6) {
-		say(2, &leave);
-		run(4);
-		expect_view(1, 2);
-	}
-	for (uint32_t id = 1; id <= 3; id++) {
-		if (_i != 4 || id != 3) {
-			say(id, &leave);
-		}
-	}
-	if (_i == 4) {
-		crash(3);
-		fence(3);
-	}
-	run(8);
-	expect_all_gone();
-	for (int i = 0; i < 3; i++) {
-		equal = equal || w->node[i].closed_equal;
-	}
-	ck_assert_int_eq(equal, _i == 0 || _i == 6);
-}
-END_TEST
-
 /* The stop that nodeid was held at ends, and node 1 is gone, cleanly. */
 static void leaves_when_stopped(uint32_t nodeid)
 {

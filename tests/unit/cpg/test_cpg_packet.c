@@ -28,9 +28,9 @@ static struct view_packet sample(enum view_packet_type type)
 		packet.view.member[i] =
 			(struct view_member){ i + 1, i, i + 1000, 0x1003, (int32_t)i, 11, 12, i % 2 == 1, i % 3 == 1 };
 		packet.view.leaver[2 * i] =
-			(struct view_leaver){ i + 1, i, i + 50, VIEW_ABORTED, .equal = false };
+			(struct view_leaver){ i + 1, i, i + 50, VIEW_ABORTED, .unfenced = false };
 		packet.view.leaver[2 * i + 1] =
-			(struct view_leaver){ i + 1, i, i + 70, VIEW_CLEAN, .equal = true, .unfenced = true };
+			(struct view_leaver){ i + 1, i, i + 70, VIEW_CLEAN, .unfenced = true };
 		packet.view.joiner[i] = i + 1;
 	}
 	packet.view.member_count = packet.view.joiner_count = VX_NODES_MAX;
@@ -38,7 +38,6 @@ static struct view_packet sample(enum view_packet_type type)
 	packet.step = 4;
 	packet.error = -7;
 	packet.how = VIEW_CLEAN;
-	packet.equal = true;
 	packet.incarnation = 99;
 	packet.nodeid = 3;
 	strcpy(packet.reason, "why not");
@@ -79,7 +78,6 @@ static void view_same(const struct view *a, const struct view *b, bool newview)
 	for (size_t i = 0; i < a->leaver_count; i++) {
 		ck_assert_uint_eq(a->leaver[i].incarnation, b->leaver[i].incarnation);
 		ck_assert_int_eq(a->leaver[i].how, b->leaver[i].how);
-		ck_assert_int_eq(a->leaver[i].equal, b->leaver[i].equal);
 		ck_assert_int_eq(a->leaver[i].unfenced, b->leaver[i].unfenced);
 	}
 	if (newview) {
@@ -121,7 +119,6 @@ START_LOOP_TEST(round_trip, VP_RSTART, VP_ASK + 1)
 	}
 	if (type == VP_LEAVE) {
 		ck_assert_int_eq(back.how, VIEW_CLEAN);
-		ck_assert(back.equal);
 		ck_assert_uint_eq(back.incarnation, 99);
 		ck_assert_str_eq(back.reason, "why not");
 	}

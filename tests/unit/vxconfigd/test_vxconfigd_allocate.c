@@ -247,12 +247,12 @@ START_TEST(max_size_is_exact)
 {
 	GROUP(100, 90, 80, 70);
 	expect_max("", 340 * UNIT);
-	expect_max("layout=mirror", 170 * UNIT);
+	expect_max("layout=mirror,nolog", 170 * UNIT);
 	expect_max("layout=stripe ncol=4 stripeunit=8k", 4 * 70 * UNIT);
 	expect_max("layout=stripe ncol=3 stripeunit=24k", 3 * 90 * UNIT);
 	expect_max("layout=stripe ncol=2 stripeunit=8k", 2 * 170 * UNIT);
 	expect_max("layout=stripe stripeunit=8k", 2 * 170 * UNIT); /* the best of all numbers */
-	expect_max("layout=mirror-stripe ncol=2 stripeunit=8k", 2 * 70 * UNIT);
+	expect_max("layout=mirror-stripe,nolog ncol=2 stripeunit=8k", 2 * 70 * UNIT);
 }
 END_TEST
 
@@ -347,7 +347,7 @@ static void random_stripe(unsigned int number)
 
 static void random_make(unsigned int number)
 {
-	static const char *const log[] = { "", " logtype=drl", " logtype=drl nlog=1" };
+	static const char *const log[] = { " layout=nolog", "", " logtype=drl nlog=1" };
 	uint64_t len = 1 + draw(150 * UNIT), mirrors = 1 + draw(3);
 	const char *logs = mirrors > 1 ? log[draw(3)] : "";
 	char line[128];
@@ -356,7 +356,7 @@ static void random_make(unsigned int number)
 		 (unsigned long long)len, (unsigned long long)mirrors, logs);
 	if (sample_try(s, line) != 0) {
 		ck_assert_msg(s->number == MSG_NO_SPACE, "%s: %s", line, s->text);
-		if (logs[0] == '\0') {
+		if (mirrors == 1 || logs == log[0]) {
 			check_refusal(s->config, allocate_align_up(len), mirrors);
 		}
 	}

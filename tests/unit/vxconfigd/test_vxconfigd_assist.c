@@ -43,7 +43,7 @@ START_TEST(excluded_disks_get_nothing)
 	ck_assert_str_eq(space_disks(s, "v-01"), "d3");
 	sample_do(s, "vxassist -g data growby v 10m !d3 !d1");
 	ck_assert_str_eq(space_disks(s, "v-01"), "d2 d3");
-	sample_do(s, "vxassist -g data mirror v d1 d4 !d1");
+	sample_do(s, "vxassist -g data mirror v layout=nolog d1 d4 !d1");
 	ck_assert_str_eq(space_disks(s, "v-02"), "d4");
 	sample_do(s, "vxassist -g data addlog v nlog=1 !d1 !d5");
 	ck_assert_str_eq(space_disks(s, "v-03"), "d6");
@@ -126,6 +126,7 @@ START_LOOP_TEST(maxgrow_is_exactly_what_growby_accepts, 0, VX_COUNT_OF(growing))
 	char line[80];
 
 	sample_do(s, growing[_i]);
+	sample_vol(s, "v")->blank = 0; /* V243 would move the logs. */
 	sample_split(words, "vxassist -g data maxgrow v !d6");
 	ck_assert_int_eq(query_max_size(s->config, &words->request, reply), 0);
 	snprintf(line, sizeof(line), "vxassist -g data growby v %" PRIu64 " !d6",

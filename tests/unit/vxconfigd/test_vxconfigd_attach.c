@@ -49,7 +49,9 @@ START_TEST(a_mirror_is_added)
 	sample_do(s, "vxassist -g data mirror v");
 	IS("v-02", TEMPRMSD, ENABLED);
 	ck_assert_uint_eq(s->plan->quiesce_count, 1);
-	ck_assert_uint_eq(s->plan->format_log_count, 0);
+	ck_assert_uint_eq(s->plan->format_log_count, 1);
+	IS("v-03", LOG, ENABLED); /* V49 */
+	IS("v-04", LOG, ENABLED);
 	ck_assert_int_eq(sample_vol(s, "v")->state, VX__VOL_STATE__VOL_ACTIVE);
 	ck_assert_uint_eq(s->config->sd[1]->dm_rid, config_dm(s->config, "d2")->rid);
 	attach = sample_plex(s, "v-02")->attach;
@@ -232,14 +234,18 @@ START_TEST(logs_come_and_go)
 {
 	sample_do(s, "vxassist -g data make v 10m");
 	sample_refuse(s, "vxassist -g data addlog v", MSG_LOG_UNMIRRORED, "vxassist -g data mirror v");
-	sample_do(s, "vxassist -g data mirror v");
+	sample_do(s, "vxassist -g data mirror v layout=nolog");
 	sample_do(s, "vxassist -g data addlog v");
 	IS("v-03", LOG, ENABLED);
 	IS("v-04", LOG, ENABLED); /* the first log has two places */
 	ck_assert_uint_eq(s->plan->format_log_count, 1);
 	ck_assert_uint_eq(s->plan->quiesce_count, 1);
 	ck_assert_uint_ne(sample_vol(s, "v")->region_len, 0);
-	sample_refuse(s, "vxassist -g data addlog v d3", MSG_NO_SPACE, "has a plex of the volume");
+	sample_refuse(s, "vxassist -g data addlog v nlog=3 d3", MSG_NO_SPACE, "has a plex of the volume");
+	sample_do(s, "vxassist -g data addlog v");
+	ck_assert_ptr_null(config_plex(s->config, "v-05"));
+	sample_do(s, "vxassist -g data addlog v d3");
+	ck_assert_ptr_nonnull(strstr(s->last_line, "keeps the logs that it has"));
 	sample_do(s, "vxplex -g data det v-03");
 	sample_do(s, "vxplex -g data att v v-03");
 	IS("v-03", LOG, ENABLED);
@@ -261,15 +267,15 @@ END_TEST
 
 START_TEST(mirrors_are_removed)
 {
-	sample_do(s, "vxassist -g data make v 10m nmirror=3");
-	sample_do(s, "vxassist -g data mirror v");
+	sample_do(s, "vxassist -g data make v 10m nmirror=3 layout=nolog");
+	sample_do(s, "vxassist -g data mirror v layout=nolog");
 	sample_do(s, "vxplex -g data det v-01");
 	/* First what is not complete, then the youngest. */
 	sample_do(s, "vxassist -g data remove mirror v");
 	ck_assert_ptr_null(config_plex(s->config, "v-04"));
 	sample_do(s, "vxassist -g data remove mirror v");
 	ck_assert_ptr_null(config_plex(s->config, "v-01"));
-	sample_do(s, "vxassist -g data mirror v");
+	sample_do(s, "vxassist -g data mirror v layout=nolog");
 	sample_do(s, "vxassist -g data remove mirror v !d2");
 	ck_assert_ptr_null(config_plex(s->config, "v-02"));
 	sample_refuse(s, "vxassist -g data remove mirror v d3", MSG_USAGE, "!MEDIA");

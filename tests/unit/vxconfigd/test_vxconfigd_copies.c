@@ -89,14 +89,13 @@ START_TEST(a_change_of_several_requests)
 }
 END_TEST
 
-/* R12, D15: one copy says that nobody is left; without it the members are still named. D24: and that plexes are equal. */
+/* R12, D15: one copy says that nobody is left; without it the members are still named. */
 START_TEST(one_copy_names_nobody)
 {
 	unsigned int without = 0;
 
 	world_checkpoint_task(&world, E1, 1, 1, 0);
 	world.task.close = true;
-	world.task.content->equal = true;
 	world_run(&world);
 	ck_assert_int_eq(world.task.error, 0);
 	world_end(&world);
@@ -108,16 +107,12 @@ START_TEST(one_copy_names_nobody)
 		ck_assert_int_eq(world.task.error, 0);
 		without += world.task.found.durable_count > 0;
 		ck_assert(away < 3 || world.task.found.durable_count == 0);
-		ck_assert_int_eq(world.task.found.equal, away < 4 && world.task.found.durable_count == 0);
 		world_end(&world);
 		world.failing[away] = false;
 	}
 	ck_assert_uint_eq(without, 1);
 	world.force = false;
 	append_ok(E1, 2, 2); /* the sets are as they were */
-	world_read(&world, UINT64_MAX);
-	ck_assert(!world.task.found.equal);
-	world_end(&world);
 	check_read(0, 2, 2);
 }
 END_TEST

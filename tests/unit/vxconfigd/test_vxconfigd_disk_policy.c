@@ -76,7 +76,7 @@ START_TEST(mirrors_and_logs_lie_in_different_enclosures)
 	ck_assert_str_eq(space_disks(s, "v-03"), "d2");
 	ck_assert_str_eq(space_disks(s, "v-04"), "d5");
 	sample_refuse(s, "vxassist -g data mirror v", MSG_NO_SPACE, "used by the volume");
-	sample_refuse(s, "vxassist -g data addlog v", MSG_NO_SPACE, "used by the volume");
+	sample_refuse(s, "vxassist -g data addlog v nlog=3", MSG_NO_SPACE, "used by the volume");
 	sample_do(s, "vxassist -g data growto v 2500m");
 	ck_assert_str_eq(space_disks(s, "v-01"), "d1 d2 d3");
 	ck_assert_str_eq(space_disks(s, "v-02"), "d4 d5 d6");

@@ -104,7 +104,9 @@ static void warns(const char *line, const char *text)
 static void is_silent(const char *line)
 {
 	sample_do(s, line);
-	ck_assert_msg(strstr(s->last_line, "warning") == NULL, "%s: %s", line, s->last_line);
+	ck_assert_msg(strstr(s->last_line, "warning") == NULL ||
+			      strstr(s->last_line, "was freed") != NULL,
+		      "%s: %s", line, s->last_line);
 }
 
 static enum redundancy_state redundancy_of(const char *volume)

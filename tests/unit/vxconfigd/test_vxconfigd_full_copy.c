@@ -20,7 +20,7 @@ static void setup(void)
 		s->disk[i].sector_bytes = VX_SECTOR;
 	}
 	sample_do(s, "vxdg -s init data d1=dev0 d2=dev1 d3=dev2 d4=dev3");
-	sample_do(s, "vxassist -g data make v 10m layout=mirror init=active d1 d2");
+	sample_do(s, "vxassist -g data make v 10m layout=mirror,nolog init=active d1 d2");
 	sample_do(s, "vxassist -g data addlog v nlog=1 d3");
 }
 

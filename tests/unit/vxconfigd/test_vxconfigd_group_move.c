@@ -51,7 +51,7 @@ static void setup(void)
 	}
 	data_do("vxassist -g data snapshot v s");
 	data_do("vxassist -g data make w 8m d4");
-	data_do("vxassist -g data make x 8m layout=mirror init=active d4 d5");
+	data_do("vxassist -g data make x 8m layout=mirror,nolog init=active d4 d5");
 }
 
 static void teardown(void)

@@ -76,8 +76,19 @@ START_LOOP_TEST(mirror_stands_in, 0, 2)
 }
 END_TEST
 
+/* V243: in use the volume stops. At an import it only does not start. */
+START_LOOP_TEST(blank_space_keeps_its_last_log, 0, 2)
+{
+	(void)leave_out(" id-0002 ", _i == 1);
+	ck_assert(plex_is_valid_log(config_plex(s->config, "v1-03")));
+	ck_assert_int_ne(kstate("v1-03"), VX__KSTATE__KS_DETACHED);
+	ck_assert_uint_ne(config_vol(s->config, "v1")->blank, 0);
+}
+END_TEST
+
 START_LOOP_TEST(log_goes_alone, 0, 2)
 {
+	config_vol(s->config, "v1")->blank = 0;
 	ck_assert(leave_out(" id-0002 ", _i == 1));
 	ck_assert_int_eq(kstate("v1-03"), VX__KSTATE__KS_DETACHED);
 	ck_assert_int_eq(kstate("v1-01"), VX__KSTATE__KS_ENABLED);

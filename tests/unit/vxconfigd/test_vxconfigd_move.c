@@ -10,7 +10,7 @@ static struct relocate_result result;
 static void setup(void)
 {
 	s = space_create();
-	sample_do(s, "vxassist -g data make v 100m layout=mirror init=active d1 d2");
+	sample_do(s, "vxassist -g data make v 100m layout=mirror,nolog init=active d1 d2");
 }
 
 static void teardown(void)
@@ -300,7 +300,7 @@ END_TEST
 START_TEST(subdisks_go_back_to_their_first_offsets)
 {
 	sample_refuse(s, "vxunreloc unreloc -g data d1", MSG_MOVE_NOTHING, "relocated");
-	sample_do(s, "vxassist -g data make w 10m layout=mirror init=active d1 d2");
+	sample_do(s, "vxassist -g data make w 10m layout=mirror,nolog init=active d1 d2");
 	sample_do(s, "vxassist -g data remove volume v");
 	disk_dies("d1");
 	ck_assert_uint_eq(relocate("d1"), 1);

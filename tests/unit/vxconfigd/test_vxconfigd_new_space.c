@@ -95,18 +95,28 @@ START_LOOP_TEST(a_growth_after_a_shrink_needs_a_choice, 0, 4)
 }
 END_TEST
 
-/* V243, for a started volume and a stopped one */
-START_LOOP_TEST(no_force_takes_the_maps_from_blank_space, 0, 2)
+/* V243 for a started volume, V244 for a stopped one */
+START_LOOP_TEST(no_force_shows_blank_space, 0, 2)
 {
 	struct sample *s = sample_with_group();
 
 	sample_do(s, "vxassist -g data make v 64m layout=mirror logtype=drl nlog=1");
-	if (_i == 1) {
-		sample_do(s, "vxvol -g data -f stop v");
-		sample_refuse(s, "vxvol -g data -f setlen len=32m v", MSG_NEW_SPACE_ZEROING,
+	if (_i == 0) {
+		sample_refuse(s, "vxplex -g data -f -o rm dis v-03", MSG_NEW_SPACE_ZEROING,
 			      "Volume v");
+	} else {
+		sample_do(s, "vxvol -g data -f stop v");
+		sample_refuse(s, "vxplex -g data -o rm dis v-03", MSG_NEW_SPACE_ZEROING,
+			      "Volume v");
+		sample_refuse(s, "vxassist -g data addlog v", MSG_NEW_SPACE_ZEROING, "Volume v");
+		sample_do(s, "vxplex -g data -f -o rm dis v-03");
+		ck_assert_uint_eq(sample_vol(s, "v")->undecided_len, 64 * MIB);
+		sample_refuse(s, "vxvol -g data -f start v", MSG_NEW_SPACE_UNDECIDED,
+			      "init active v");
+		sample_do(s, "vxvol -g data init active v");
+		ck_assert(sample_vol(s, "v")->undecided_len == 0 &&
+			  volume_is_started(sample_vol(s, "v")));
 	}
-	sample_refuse(s, "vxplex -g data -f -o rm dis v-03", MSG_NEW_SPACE_ZEROING, "Volume v");
 	sample_free(s);
 }
 END_TEST

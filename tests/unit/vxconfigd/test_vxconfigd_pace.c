@@ -14,7 +14,7 @@ static void setup(void)
 {
 	s = sample_create(8);
 	sample_do(s, "vxdg -s init data d1=dev0 d2=dev1 d3=dev2 d4=dev3 d5=dev4");
-	sample_do(s, "vxassist -g data make v 10m layout=mirror nmirror=2");
+	sample_do(s, "vxassist -g data make v 10m layout=mirror,nolog nmirror=2");
 }
 
 static void teardown(void)
@@ -94,7 +94,7 @@ END_TEST
 START_TEST(attaches_are_given_up)
 {
 	ck_assert_int_eq(synced(NULL, 0), 0);
-	sample_do(s, "vxassist -g data mirror v");
+	sample_do(s, "vxassist -g data mirror v layout=nolog");
 	sample_do(s, "vxplex -g data det v-02");
 	sample_do(s, "vxplex -g data -o slow=7 att v v-02");
 	CHECK(false, 7, 0, ACTIVE);

@@ -428,6 +428,7 @@ END_TEST
 START_TEST(plexes_are_detached_and_taken_out)
 {
 	sample_do(s, "vxassist -g data make vol1 10m layout=mirror logtype=drl nmirror=3");
+	sample_vol(s, "vol1")->blank = 0; /* V243 would keep the last log. */
 	sample_do(s, "vxplex -g data det vol1-01");
 	ck_assert_int_eq(sample_plex(s, "vol1-01")->state, VX__PLEX_STATE__PLEX_STALE);
 	ck_assert_int_eq(sample_plex(s, "vol1-01")->kstate, VX__KSTATE__KS_DETACHED);

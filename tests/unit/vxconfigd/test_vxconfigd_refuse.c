@@ -179,6 +179,7 @@ START_TEST(mistakes_are_refused)
 	Vx__Config *with_group;
 
 	sample_do(s, "vxassist -g data make vol1 10m layout=mirror logtype=drl nlog=1");
+	sample_vol(s, "vol1")->blank = 0; /* V243 would keep the last log. */
 	sample_do(s, "vxassist -g data make vol2 10m d1");
 	sample_do(s, "vxplex -g data -o rm dis vol1-03"); /* d3 is empty */
 	s->disk[5].diskid = (char *)"";
@@ -294,7 +295,7 @@ static int max_size(const char *line, Vx__Reply *reply)
 START_TEST(max_size_can_be_made)
 {
 	static const char *const attrs[] = {
-		"",	     "layout=mirror",	      "layout=mirror logtype=drl",
+		"",	     "layout=mirror",	      "layout=mirror,nolog",
 		"nmirror=3", "nmirror=3 logtype=drl", "d1 d2 layout=mirror logtype=drl"
 	};
 
@@ -311,8 +312,10 @@ START_TEST(max_size_can_be_made)
 		snprintf(line, sizeof(line), "vxassist -g data make big %llu %s", sectors,
 			 attrs[i]);
 		ck_assert_msg(sample_plan(s, line) == 0, "%s: %s", line, s->text);
-		snprintf(line, sizeof(line), "vxassist -g data make big %llu %s", sectors + 16,
-			 attrs[i]);
+		ck_assert_msg(strstr(s->last_line, "warning") == NULL, "%s: %s", line, s->last_line);
+		/* A mirror can be a little longer, with fewer logs or without their change maps. */
+		snprintf(line, sizeof(line), "vxassist -g data make big %llu %s",
+			 sectors + (attrs[i][0] == '\0' || strstr(attrs[i], "nolog") != NULL ? 16 : 4096), attrs[i]);
 		ck_assert_msg(sample_plan(s, line) != 0, "%s", line);
 	}
 }

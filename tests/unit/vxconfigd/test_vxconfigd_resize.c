@@ -34,16 +34,15 @@ TEST_CASE("all", .setup = setup, .teardown = teardown);
 
 START_TEST(a_volume_grows_where_it_is)
 {
-	sample_do(s, "vxassist -g data make v 10m layout=mirror logtype=drl d1 d2");
-	sample_do(s, "vxassist -g data growby v 10m"); /* the logs are behind it */
+	sample_do(s, "vxassist -g data make v 10m layout=mirror logtype=drl init=active d1 d2");
+	sample_do(s, "vxassist -g data growby v 10m init=active"); /* the logs are behind it */
 	ck_assert_uint_eq(sample_vol(s, "v")->len, 20 * MB);
 	ck_assert_uint_eq(sample_plex(s, "v-01")->len, 20 * MB);
 	ck_assert_uint_eq(sample_plex(s, "v-02")->len, 20 * MB);
 	ck_assert_uint_eq(subdisks("v-01"), 2);
 	ck_assert_uint_eq(s->plan->quiesce_count, 1);
 	ck_assert_uint_eq(s->plan->format_log_count, 1);
-	ck_assert_int_eq(sample_vol(s, "v")->state, VX__VOL_STATE__VOL_SYNC);
-	sample_do(s, "vxassist -g data growto v 50m"); /* behind the second subdisk */
+	sample_do(s, "vxassist -g data growto v 50m init=active"); /* behind the second subdisk */
 	ck_assert_uint_eq(subdisks("v-01"), 2);
 	ck_assert_uint_eq(sample_vol(s, "v")->len, 50 * MB);
 	sample_do(s, "vxassist -g data -f shrinkto v 5m");
@@ -57,7 +56,7 @@ END_TEST
 
 START_TEST(other_disks_are_taken)
 {
-	sample_do(s, "vxassist -g data make v 900m layout=mirror d1 d2");
+	sample_do(s, "vxassist -g data make v 900m layout=mirror,nolog d1 d2");
 	sample_refuse(s, "vxassist -g data growby v 200m d1 d2", MSG_NO_SPACE, "d1");
 	sample_do(s, "vxassist -g data growby v 200m");
 	for (size_t i = 0; i < s->config->n_sd; i++) {

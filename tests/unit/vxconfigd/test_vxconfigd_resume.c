@@ -43,7 +43,7 @@ static void setup(void)
 	sample_do(s, "vxdg -s init data d1=dev0 d2=dev1 d3=dev2 d4=dev3 d5=dev4");
 	s->config->epoch = 0x100;
 	sample_do(s, "vxassist -g data make v 10m layout=mirror nlog=0 init=active d1 d2");
-	sample_do(s, "vxassist -g data mirror v d3");
+	sample_do(s, "vxassist -g data mirror v layout=nolog d3");
 	ck_assert(reach(sample_plex(s, "v-03")->attach, POINT));
 }
 

@@ -67,8 +67,8 @@ TEST_CASE("requests that share a transaction", .setup = setup, .teardown = teard
 START_TEST(together_is_one_after_the_other)
 {
 	Vx__Config *before = proto_clone(s->config);
-	Vx__Propose *shared = propose(1, "vxassist -g data make v3 10m layout=mirror");
-	Vx__Propose *next = propose(2, "vxassist -g data make v4 10m layout=mirror");
+	Vx__Propose *shared = propose(1, "vxassist -g data make v3 10m layout=mirror,nolog");
+	Vx__Propose *next = propose(2, "vxassist -g data make v4 10m layout=mirror,nolog");
 	Vx__Propose *third = propose(3, "vxplex -g data det v1-01");
 	char reason[VX_REASON_MAX];
 

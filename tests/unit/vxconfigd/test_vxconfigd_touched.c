@@ -4,7 +4,6 @@
  * (vxconfigd_sample.h); here: that no more is told.
  */
 #include "tests/unit/lib/suite.h"
-#include "vxconfigd/metadata/volume/equal.h"
 #include "vxconfigd/metadata/record/touched.h"
 
 #include "tests/unit/vxconfigd/vxconfigd_sample.h"
@@ -99,46 +98,6 @@ START_TEST(changes_add_up)
 	touched_add(&touched, NULL, s->config);
 	ck_assert(touched.all);
 	proto_free(first);
-	sample_free(s);
-}
-END_TEST
-
-static bool is_seen(void *ctx, const char *diskid)
-{
-	return strcmp(diskid, ctx) != 0;
-}
-
-/* V49: plexes of which vxiod said that they are equal, before this change. */
-START_TEST(equal_after_a_change)
-{
-	static const struct {
-		const char *line;
-		bool holds;
-	} table[] = {
-		{ "vxassist -g data make bare 1m layout=mirror nmirror=2", false },
-		{ "vxassist -g data make logged 1m layout=mirror nmirror=2 logtype=drl nlog=1", true },
-		{ "vxassist -g data growby logged 1m", true },
-		{ "vxassist -g data growby bare 1m", false },
-		{ "vxvol -g data set comment=words bare", false },
-		{ "vxassist -g data remove log logged", false },
-		{ "vxassist -g data remove volume logged", true },
-		{ "vxdg -g data set diskdetpolicy=local", false },
-	};
-	struct sample *s = sample_create(2);
-
-	sample_do(s, "vxdg -s init data d1=dev0 d2=dev1");
-	for (size_t i = 0; i < VX_COUNT_OF(table); i++) {
-		Vx__Config *before = proto_clone(s->config);
-		struct touched touched = { 0 };
-
-		ck_assert(equal_holds(before, &touched));
-		sample_do(s, table[i].line);
-		touched_add(&touched, before, s->config);
-		ck_assert_msg(equal_holds(s->config, &touched) == table[i].holds, "%s", table[i].line);
-		proto_free(before);
-	}
-	ck_assert(equal_counts(s->config, is_seen, "none"));
-	ck_assert(!equal_counts(s->config, is_seen, s->config->dm[1]->diskid));
 	sample_free(s);
 }
 END_TEST

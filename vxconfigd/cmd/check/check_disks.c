@@ -155,8 +155,9 @@ static void check_logs(struct check *check)
 		const char *group = fact_text(volume, "group"), *name = fact_text(volume, "name");
 
 		check_add(check, CHECK_WARNING, "volumes.logs",
-			  "Volume %s/%s has no dirty region log: %s.", group, name,
-			  fact_text(volume, "cost"));
+			  "Volume %s/%s has no dirty region log, so all of it is copied after the "
+			  "crash of any node.",
+			  group, name);
 		check_remedy(check, "Run vxassist -g %s addlog %s.", group, name);
 	}
 }

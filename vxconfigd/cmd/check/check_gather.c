@@ -35,7 +35,6 @@
 #include "vxconfigd/cmd/disk/print_path.h"
 #include "vxconfigd/cmd/print/print_links.h"
 #include "vxconfigd/metadata/volume/sharing.h"
-#include "vxconfigd/metadata/volume/unlogged.h"
 
 #define COMPARE_BYTES 65536
 
@@ -354,10 +353,19 @@ static void add_groups(const Vx__Reply *reply, struct json_object *facts)
 	}
 }
 
+/* A mirror of less than 64 GiB is copied in a few minutes, which is not worth a finding. */
+static bool volume_lacks_log(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for_each_part (part, config, vol) {
+		if (part->region_len == 0 && volume_plexes(config, part).data > 1) {
+			return vol->upper_rid == 0 && vol->len * VX_SECTOR >> 30 >= 64;
+		}
+	}
+	return false;
+}
+
 static void add_volumes(const Vx__Reply *reply, struct json_object *facts)
 {
-	char cost[UNLOGGED_TEXT_SIZE];
-
 	for (size_t i = 0; i < reply->n_group; i++) {
 		const Vx__Config *config = reply->group[i]->config;
 
@@ -370,12 +378,11 @@ static void add_volumes(const Vx__Reply *reply, struct json_object *facts)
 			fact_set_flag(item, "exclusive", vol->exclusive);
 			fact_set_flag(item, "undeclared",
 				      config->dg->shared && sharing_is_undeclared(vol));
-			if (volume_lacks_log(config, vol, cost)) {
+			if (volume_lacks_log(config, vol)) {
 				struct json_object *volume = fact_add_item(facts, "unlogged");
 
 				fact_set_text(volume, "group", "%s", config->dg->name);
 				fact_set_text(volume, "name", "%s", vol->name);
-				fact_set_text(volume, "cost", "%s", cost);
 			}
 		}
 	}

@@ -82,12 +82,14 @@ static void restore_print(const struct restoration *restoration, const Vx__Reply
 		const Vx__Described *item = backup->item[i];
 
 		if (item->record->kind_case == VX__RECORD__KIND_VOL && item->owner[0] == '\0') {
+			const Vx__Link *link = item->record->vol->link;
+
 			table_cell(table, "%s", item->record->vol->name);
 			table_cell(table, "%" PRIu64, item->record->vol->len);
-			if (item->record->vol->link != NULL) { /* V138 */
+			if (link != NULL && (link->id == 0 || !reply->keeps_links)) { /* V146 */
 				table_cell(table, "lost");
-				table_cell(table, "a backup lacks the state of an instant snapshot "
-						  "or of a restore from one");
+				table_cell(table, "nothing shows that the backup has the last "
+						  "state of this instant snapshot or restore");
 			}
 			table_end_row(table);
 		}
@@ -260,7 +262,10 @@ static int restore_volume(const struct restoration *restoration, Vx__Vol *vol, b
 	return restore_send(restoration, &request);
 }
 
-/* The volumes that need a comparison come last, so that they do not delay the others. */
+/*
+ * An origin must not start before its stores (V136), nor a snapshot before its origin. The other
+ * volumes that need a comparison come late, so that they delay nothing.
+ */
 static int restore_volumes(const struct restoration *restoration)
 {
 	const Vx__Description *backup = restoration->backup;
@@ -269,7 +274,7 @@ static int restore_volumes(const struct restoration *restoration)
 		&restoration->io->client, dg_own_name(description_group(backup)), &reply);
 	int exit_code = 0;
 
-	for (int pass = 0; pass < 2; pass++) {
+	for (int pass = 0; pass < 4; pass++) {
 		for (size_t i = 0; i < backup->n_item; i++) {
 			const Vx__Described *item = backup->item[i];
 
@@ -282,7 +287,9 @@ static int restore_volumes(const struct restoration *restoration)
 			bool undecided =
 				group != NULL && volume_needs_comparison(group->config, vol->name);
 
-			if (undecided == (pass == 1)) {
+			if (pass == (vol->store != NULL	 ? 0
+				     : vol->link != NULL ? 3
+							 : 1 + undecided)) {
 				exit_code =
 					restore_volume(restoration, vol, undecided) ?: exit_code;
 			}

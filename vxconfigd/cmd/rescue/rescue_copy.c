@@ -152,7 +152,7 @@ static void column_choose(struct copy *copy, const Vx__Vol *part)
 				       column->mirrors.plex[i]->name, state);
 		}
 	}
-	if (part->blank != 0 ||
+	if (part->blank != 0 || part->undecided_len != 0 ||
 	    (!job->group->is_newest && volume_awaits_pass(copy->config, part))) {
 		(void)complain(copy->err, TOOL, SAY_RESCUE_BLANK, part->name);
 	}

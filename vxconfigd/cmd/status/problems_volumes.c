@@ -307,6 +307,16 @@ void judge_volume(struct judge *judge, const struct json_object *volume)
 		       group, name, group, group);
 		return;
 	}
+	if (fact_number(volume, "undecided_bytes") > 0) {
+		problem(judge, CRITICAL, "volume.new_space", volume,
+			"Volume %s/%s cannot be used, because its new space may show old data of "
+			"other volumes.",
+			group, name);
+		remedy(judge,
+		       "Accept that (vxvol(8) has the other ways): vxvol -g %s init active %s",
+		       group, fact_is(volume, "parent", "") ? name : fact_text(volume, "parent"));
+		return;
+	}
 	if (!fact_is(volume, "parent", "")) {
 		return;
 	}

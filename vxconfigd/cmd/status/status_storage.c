@@ -184,6 +184,9 @@ static void add_volume(struct json_object *list, struct storage *storage, size_t
 
 		json_add_text(volume, "undecided", undecided_names(config, vol, names));
 	}
+	if (vol->undecided_len != 0) {
+		json_add_number(volume, "undecided_bytes", vol->undecided_len * VX_SECTOR);
+	}
 	if (vol->relayout != NULL) {
 		json_add_text(volume, "relayout", relayout_state(vol));
 		json_add_text(volume, "relayout_obstacle", vol->relayout->obstacle);

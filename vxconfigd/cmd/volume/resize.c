@@ -95,8 +95,12 @@ static int volume_resize(const struct resize *resize, bool dry_run, Vx__Reply **
 	memcpy(request.operand, resize->typed->operand, request.n_operand * sizeof(char *));
 	request.operand[1] = length;
 	request.cuts_no_data = is_shrink(resize);
-	request.flag = flag;
-	request.n_flag = dry_run ? 2 : 1;
+
+	/* V247: a growth must not zero unasked what vxassist has cut off. */
+	const bool is_forced = is_shrink(resize) || command_has(resize->command, "force");
+
+	request.flag = is_forced ? flag : flag + 1;
+	request.n_flag = (size_t)is_forced + dry_run;
 	request.txid = TXID_NEW();
 	client.progress |= command_has(resize->command, "verbose");
 

@@ -101,7 +101,6 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 		config->vol[i]->minor = dg->minor_base + (uint32_t)i;
 		clone_guid(config->vol[i], identity->random, i);
 		separation_forget(config->vol[i]);
-		new_space_end(config->vol[i]);
 		sharing_begin(dg, config->vol[i]);
 		proto_free(config->vol[i]->log_identity);
 		config->vol[i]->log_identity = NULL;
@@ -109,6 +108,7 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 	while (config->n_outcome > 0) {
 		proto_free(config->outcome[--config->n_outcome]);
 	}
+	new_space_carry(config, CLONE_EPOCH, false);
 	maps_carry(config, CLONE_EPOCH, false);
 	since_carry(config, CLONE_EPOCH, true); /* The logs carry the old group id. */
 	config->seq = 1;

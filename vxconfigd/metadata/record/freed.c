@@ -67,6 +67,24 @@ bool freed_was_cut(const Vx__Vol *vol, uint64_t now_s)
 	return vol->cut_time_s != 0 && vol->cut_time_s + FREED_KEEP_S >= now_s;
 }
 
+bool freed_is_taken(const Vx__Config *before, const Vx__Config *after, uint64_t now_s)
+{
+	for_each_subdisk (sd, after) {
+		const Vx__Vol *vol = sd->rid >= before->next_rid ? subdisk_volume(after, sd) : NULL;
+		const Vx__Dm *dm =
+			vol != NULL && vol->new_space != NULL ? subdisk_disk(after, sd) : NULL;
+
+		for (size_t i = 0; dm != NULL && i < dm->n_freed; i++) {
+			if (dm->freed[i]->time_s + FREED_KEEP_S >= now_s &&
+			    dm->freed[i]->end > sd->disk_offset &&
+			    dm->freed[i]->first < sd->disk_offset + sd->len) {
+				return true;
+			}
+		}
+	}
+	return false;
+}
+
 bool disks_are_alike(const Vx__Dm *a, const Vx__Dm *b)
 {
 	Vx__Dm one = *a, other = *b;

@@ -15,6 +15,8 @@ void freed_follow(const Vx__Config *before, Vx__Config *after, uint64_t now_s);
 void freed_note_cuts(const Vx__Config *before, Vx__Config *after, uint64_t now_s);
 /* Returns true if the volume has shrunk lately, and has not grown since. */
 bool freed_was_cut(const Vx__Vol *vol, uint64_t now_s);
+/* Returns true if a new subdisk that is to get zeroes lies in space that was freed lately. */
+bool freed_is_taken(const Vx__Config *before, const Vx__Config *after, uint64_t now_s);
 
 /* Returns true if the two records differ in nothing but their freed space and their host's absence.
  */

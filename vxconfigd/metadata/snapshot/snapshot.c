@@ -145,6 +145,9 @@ bool plex_was_chosen(const Vx__Config *before, const Vx__Vol *vol, const Vx__Ple
 	    plex->handover != NULL && plex->handover->is_unchanged) {
 		return false; /* T34: it has the same data. */
 	}
+	if (old != NULL && old->undecided && old->attach == plex->attach) {
+		return false; /* V100: a comparison has found all plexes equal. */
+	}
 	return old == NULL || !plex_is_current(old_vol, old) || old->attach != plex->attach;
 }
 

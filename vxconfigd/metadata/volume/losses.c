@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/log.h"
+#include "base/model/new_space.h"
 #include "base/mutant.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -17,6 +18,8 @@ struct losses_volume {
 	size_t complete;     /* plexes that hold all of it, on disks that are seen */
 	size_t plexes, logs; /* that take I/O */
 	bool keeps_logs;     /* T32: its mirrors may come back with their host, and need the logs then */
+	size_t logs_left;    /* valid ones, on disks that are seen */
+	bool needs_logs;     /* V243: it has blank space, and no such log */
 	bool hit;	     /* a plex that takes I/O has a part on a disk that is not seen */
 };
 
@@ -43,6 +46,7 @@ static void losses_count(const Vx__Config *config, const bool *gone, struct loss
 		volume[index].complete += !gone[i] && plex_is_current(config->vol[index], plex);
 		volume[index].plexes += plex_serves_reads(plex);
 		volume[index].logs += plex->is_log && plex_takes_io(plex);
+		volume[index].logs_left += !gone[i] && plex_is_valid_log(plex);
 		volume[index].hit |= gone[i] && !plex->is_log && plex_takes_io(plex);
 	}
 }
@@ -100,11 +104,11 @@ static bool losses_apply(Vx__Config *config, bool (*is_seen)(void *ctx, const ch
 	}
 	volume = record_alloc(config->n_vol, sizeof(*volume));
 	losses_count(config, gone, volume);
-	for (size_t i = 0; config->dg->fss && !LIFE_MUTANT(T32_LOGS) && i < config->n_vol; i++) {
-		volume[i].keeps_logs = volume[i].complete == 0;
-	}
-	for (size_t i = 0; stops && i < config->n_vol; i++) {
-		if (volume[i].hit && volume[i].complete == 0) {
+	for (size_t i = 0; i < config->n_vol; i++) {
+		volume[i].keeps_logs = config->dg->fss && volume[i].complete == 0 && !LIFE_MUTANT(T32_LOGS);
+		volume[i].needs_logs = volume[i].logs_left == 0 && volume_zeroes_on_demand(config, config->vol[i]) &&
+				       !LIFE_MUTANT(V243_LAST);
+		if (stops && ((volume[i].hit && volume[i].complete == 0) || (volume[i].needs_logs && volume[i].logs > 0))) {
 			losses_stop(config, config->vol[i]);
 			changed = true;
 		}
@@ -112,7 +116,8 @@ static bool losses_apply(Vx__Config *config, bool (*is_seen)(void *ctx, const ch
 	for (size_t i = 0; i < config->n_plex; i++) {
 		size_t index = losses_index(config, config->plex[i]);
 
-		if (gone[i] && index < config->n_vol && goes(config->plex[i], &volume[index])) {
+		if (gone[i] && index < config->n_vol && goes(config->plex[i], &volume[index]) &&
+		    !(volume[index].needs_logs && plex_is_valid_log(config->plex[i]))) {
 			losses_detach(config, config->plex[i]);
 			changed = true;
 		}

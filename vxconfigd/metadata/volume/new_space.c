@@ -7,6 +7,8 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/losses.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
 
 void new_space_end(Vx__Vol *vol)
 {
@@ -44,8 +46,69 @@ static bool volume_gets_data(const Vx__Config *before, const Vx__Config *after, 
 	       volume_is_empty(vol);
 }
 
+bool new_space_needs_log(const Vx__Config *config, const Vx__Plex *plex)
+{
+	const Vx__Vol *vol = plex_is_valid_log(plex) ? plex_volume(config, plex) : NULL;
+
+	return vol != NULL && volume_zeroes_on_demand(config, vol) &&
+	       volume_plexes(config, vol).logs_valid == 1;
+}
+
+void new_space_doubt(const Vx__Config *config, Vx__Vol *vol, uint64_t first)
+{
+	if (first < vol->len && volume_whole(config, vol)->store == NULL) {
+		vol->undecided_len = MAX(vol->undecided_len, vol->len - first);
+	}
+}
+
+bool new_space_is_undecided(const Vx__Config *config, const Vx__Vol *vol)
+{
+	for_each_part (part, config, vol) {
+		if (part->undecided_len != 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+void new_space_stop_undecided(Vx__Config *config)
+{
+	for_each_volume (vol, config) {
+		if (vol->undecided_len != 0) {
+			losses_stop(config, vol);
+		}
+	}
+}
+
+/* V244: only its maps tell blank space from data. */
+static void undecided_follow(const Vx__Config *before, const Vx__Vol *old, Vx__Config *after)
+{
+	Vx__Vol *vol = config_vol_rid(after, old->rid);
+
+	if (vol == NULL) {
+		return;
+	}
+
+	uint64_t first = vol->undecided_len != 0 ? old->len - vol->undecided_len : vol->len;
+
+	if (volume_zeroes_on_demand(before, old) && vol->maps != old->maps &&
+	    !LIFE_MUTANT(V244_UNDECIDED)) {
+		first = MIN(first, old->blank_from);
+	}
+	vol->undecided_len = 0;
+	if (vol->restored == old->restored && vol->zeroing == 0 &&
+	    !volume_is_plexless(after, vol)) {
+		new_space_doubt(after, vol, first);
+	}
+}
+
 void new_space_follow(const Vx__Config *before, Vx__Config *after)
 {
+	for_each_volume (old, before) {
+		if (old->blank != 0 || old->undecided_len != 0) {
+			undecided_follow(before, old, after);
+		}
+	}
 	for_each_volume (vol, after) {
 		Vx__NewSpace *space = vol->new_space;
 
@@ -59,14 +122,31 @@ void new_space_follow(const Vx__Config *before, Vx__Config *after)
 		if (vol->blank == 0 || volume_whole(after, vol)->store != NULL) {
 			space->blank_end = 0;
 		}
-		if (!volume_awaits_pass(after, vol) && !volume_zeroes_on_demand(after, vol)) {
+		if (volume_new_space(after, vol) == NULL ||
+		    (space->number | space->blank_end) == 0) {
 			new_space_end(vol);
+		}
+	}
+}
+
+void new_space_distrust(Vx__Config *config)
+{
+	for_each_volume (vol, config) {
+		if (volume_zeroes_on_demand(config, vol)) {
+			new_space_doubt(config, vol, vol->blank_from);
+		}
+		if (volume_awaits_pass(config, vol)) {
+			new_space_doubt(config, vol, vol->new_space->first);
 		}
 	}
 }
 
 void new_space_carry(Vx__Config *config, uint64_t epoch, bool is_trusted)
 {
+	if (!is_trusted && !LIFE_MUTANT(V244_IMPORT)) {
+		new_space_distrust(config);
+		new_space_stop_undecided(config);
+	}
 	for_each_volume (vol, config) {
 		if (is_trusted && volume_new_space(config, vol) != NULL) {
 			vol->new_space->epoch = epoch;

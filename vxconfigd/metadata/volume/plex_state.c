@@ -31,7 +31,8 @@ bool volume_is_startable(const Vx__Config *config, const Vx__Vol *vol)
 			return false;
 		}
 	}
-	return volume_is_cached(vol) || volume_plexes(config, vol).current > 0;
+	return vol->undecided_len == 0 &&
+	       (volume_is_cached(vol) || volume_plexes(config, vol).current > 0);
 }
 
 void volume_lost_plex(const Vx__Config *config, Vx__Vol *vol)

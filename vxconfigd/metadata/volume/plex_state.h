@@ -8,7 +8,8 @@
 #include "base/model/volume.h"
 #include "vxha.pb-c.h"
 
-/* Returns true if the volume, and each of its subvolumes, has a plex with all its data. */
+/* Returns true if the volume, and each of its subvolumes, has a plex with all its data, and no
+ * undecided space (V244). */
 bool volume_is_startable(const Vx__Config *config, const Vx__Vol *vol);
 /* V156: returns true if the volume lacks the data plex without which it cannot start. */
 bool volume_is_plexless(const Vx__Config *config, const Vx__Vol *vol);

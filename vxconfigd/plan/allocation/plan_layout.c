@@ -10,6 +10,7 @@
 
 #include "base/format/drl_size.h"
 #include "base/errors.h"
+#include "base/format/map_size.h"
 #include "base/size.h"
 #include "base/text.h"
 #include "vxconfigd/metadata/record/freed.h"
@@ -81,9 +82,9 @@ static const char *raid_advice(const char *level, size_t length)
 		const char *levels, *advice;
 	} known[] = {
 		{ "0 -0", "RAID 0 is called layout=stripe" },
-		{ "1 -1", "RAID 1 is called layout=mirror; give it a log with logtype=drl" },
-		{ "10 -10 1+0", "RAID 10 is called layout=stripe-mirror; give it logs with logtype=drl" },
-		{ "01 -01 0+1", "RAID 0+1 is called layout=mirror-stripe; give it a log with logtype=drl" },
+		{ "1 -1", "RAID 1 is called layout=mirror" },
+		{ "10 -10 1+0", "RAID 10 is called layout=stripe-mirror" },
+		{ "01 -01 0+1", "RAID 0+1 is called layout=mirror-stripe" },
 	};
 
 	for (size_t i = 0; i < VX_COUNT_OF(known); i++) {
@@ -156,6 +157,11 @@ static int layout_columns(struct plan_work *work, const struct layout_words *wor
 	return 0;
 }
 
+static bool layout_is_of_new_volume(const struct plan_work *work)
+{
+	return request_is(work->request, VERB_vxassist_make) || request_is(work->request, VERB_vxassist_maxsize);
+}
+
 static int layout_logs(struct plan_work *work, const struct layout_words *words,
 		       struct layout *layout)
 {
@@ -175,15 +181,17 @@ static int layout_logs(struct plan_work *work, const struct layout_words *words,
 	if (drl && count == 0) {
 		return plan_attr_bad(work, &work->attrs.nlog, "a log is both requested and excluded");
 	}
-	if (layout->mirrors < 2 && type == NULL && work->attrs.nlog.text == NULL) {
-		drl = false; /* As in VxVM, layout=log asks for a log only if there are mirrors. */
+	if (type == NULL && work->attrs.nlog.text == NULL) {
+		/* V49. As in VxVM, layout=log asks for a log only if there are mirrors. */
+		drl = layout->mirrors > 1 &&
+		      (drl || (layout_is_of_new_volume(work) && !words->nolog && layout->mirrors < VX_PLEXES_MAX));
 	}
 	if (drl && layout->mirrors < 2 && (type == NULL || strcmp(type, "dco") != 0)) {
 		return plan_attr_bad(work, type != NULL ? &work->attrs.logtype : &work->attrs.nlog,
 				     "a log serves mirrored volumes only (layout=mirror)");
 	}
 	layout->names_log = words->log;
-	layout->names_nolog = words->nolog;
+	layout->names_nolog = words->nolog || none || count == 0;
 	layout->log_max = drl ? count : 0;
 	layout->log_min = !drl ? 0 : work->attrs.nlog.text != NULL ? count : 1;
 	if (layout->mirrors + layout->log_max > VX_PLEXES_MAX) {
@@ -292,13 +300,13 @@ int plan_layout_named_disks(struct plan_work *work, const Vx__Vol *vol, const ch
 	return error;
 }
 
-/* V150: a new volume gets a mirror at each site, and a site-consistent one a log there too. */
+/* V150: a new volume gets a mirror at each site. */
 static int layout_sites(struct plan_work *work, struct layout_words *words, struct layout *layout)
 {
 	const struct attributes *attrs = &work->attrs;
 	const Vx__Dg *dg = work->after->dg;
 
-	if (!request_is(work->request, VERB_vxassist_make) && !request_is(work->request, VERB_vxassist_maxsize)) {
+	if (!layout_is_of_new_volume(work)) {
 		return 0;
 	}
 	layout->allsites = value_or(&attrs->allsites, dg->n_site > 1 || attrs->siteconsistent.number != 0);
@@ -320,7 +328,6 @@ static int layout_sites(struct plan_work *work, struct layout_words *words, stru
 	layout->across = TAG_SITE;
 	work->spans_sites = true;
 	words->mirror = true;
-	words->log |= layout->siteconsistent && !words->nolog && attrs->logtype.text == NULL && attrs->nlog.text == NULL;
 	return 0;
 }
 
@@ -343,13 +350,12 @@ static bool layout_spans_hosts(const struct plan_work *work, size_t first_disk, 
 	return false;
 }
 
-/* V192: by default a new volume on exported disks is mirrored across hosts, with a log on each. */
+/* V192: by default a new volume on exported disks is mirrored across hosts. */
 static int layout_hosts(struct plan_work *work, size_t first_disk, struct layout_words *words, struct layout *layout)
 {
 	const struct attributes *attrs = &work->attrs;
 
-	if (!work->after->dg->fss || words->nomirror || value_or(&attrs->nmirror, 2) < 2 ||
-	    (!request_is(work->request, VERB_vxassist_make) && !request_is(work->request, VERB_vxassist_maxsize))) {
+	if (!work->after->dg->fss || words->nomirror || value_or(&attrs->nmirror, 2) < 2 || !layout_is_of_new_volume(work)) {
 		return 0;
 	}
 
@@ -359,7 +365,6 @@ static int layout_hosts(struct plan_work *work, size_t first_disk, struct layout
 		layout->across = TAG_HOST;
 		words->mirror = true;
 	}
-	words->log |= words->mirror && !words->nolog && attrs->logtype.text == NULL && attrs->nlog.text == NULL;
 	return error;
 }
 
@@ -429,6 +434,7 @@ int plan_layout_place(const Vx__Config *config, const struct layout *layout, uin
 		      struct allocation **out_allocation, char *out_reason)
 {
 	uint64_t region_len = plan_layout_region(layout, len);
+	const uint64_t grain_len = map_grain_len(len);
 	struct allocate_want want = {
 		.data_len = len,
 		.data_plexes = layout->mirrors,
@@ -454,6 +460,9 @@ int plan_layout_place(const Vx__Config *config, const struct layout *layout, uin
 		.freed_since_s = layout->freed_since_s,
 	};
 
+	if (layout->has_room_for_maps && region_len != 0) {
+		want.log_len = MAX(want.log_len, map_log_len(len, MAX(region_len, grain_len), grain_len));
+	}
 	return allocate_volume(config, &want, out_allocation, out_reason);
 }
 
@@ -559,7 +568,12 @@ static uint64_t max_size_search(const Vx__Config *config, const struct layout *l
 
 int plan_layout_largest(struct plan_work *work, const struct layout *layout, uint64_t *out_len)
 {
-	uint64_t len = max_size_search(work->after, layout);
+	struct layout roomy = *layout;
+
+	roomy.has_room_for_maps = true;
+	roomy.log_min = MAX(layout->log_min, MIN(layout->log_max, layout->mirrors));
+
+	uint64_t len = max_size_search(work->after, &roomy) ?: max_size_search(work->after, layout);
 
 	if (len == 0) {
 		return plan_say(work, NO_SPACE, plan_group_name(work),

@@ -30,7 +30,8 @@ struct layout {
 	bool layered; /* each column is mirrored for itself (V53): a place for a log has those of all */
 	unsigned int log_min, log_max; /* log plexes */
 	bool names_log; /* layout= has the word log, whatever the number of mirrors */
-	bool names_nolog; /* ... or the word nolog */
+	bool names_nolog; /* the command excludes a log */
+	bool has_room_for_maps; /* V117: the logs are placed with their change maps */
 	enum layout_init init;
 	const char *usetype, *comment;
 	uint64_t vol_rid; /* plexes for this volume, which has some; 0: for a new one */

@@ -14,6 +14,7 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/recreate.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 
 static uint64_t item_rid(const Vx__Described *item)
 {
@@ -104,7 +105,11 @@ int restore_config_read(const Vx__Description *backup, Vx__Config **out_config, 
 	}
 	description_index_free(&by_rid);
 	description_index_free(&index);
-	recreate_links(config, 0);
+	for_each_volume (vol, config) { /* A backup of a release before 0.7.0 lacks their state. */
+		if (vol->link != NULL && vol->link->id == 0) {
+			recreate_links(config, 0);
+		}
+	}
 	error = error ?: config_check(config, out_reason);
 	if (error != 0) {
 		proto_free(config);
@@ -121,6 +126,7 @@ void restore_config_recreate(Vx__Config *config, bool is_newest)
 			config_plex_remove(config, config->plex[i - 1]->rid);
 		}
 	}
+	new_space_distrust(config);
 	recreate_records(config, 0);
 	if (!is_newest && !LIFE_MUTANT(V100_UNDECIDED)) {
 		recreate_as_undecided(config);

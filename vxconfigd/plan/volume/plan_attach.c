@@ -97,7 +97,7 @@ static int attach_check_count(struct plan_work *work, const Vx__Vol *vol, size_t
 /* ---- vxassist mirror ---- */
 
 static int add_log_one(struct plan_work *work, Vx__Vol *vol);
-static void add_host_logs(struct plan_work *work, Vx__Vol *vol, const struct layout *named);
+static void add_default_logs(struct plan_work *work, Vx__Vol *vol, const struct layout *named);
 
 /* As the oldest complete plex, unless layout= says otherwise. */
 static void mirror_layout(const struct plan_work *work, const Vx__Vol *vol, struct layout *layout)
@@ -160,7 +160,7 @@ static int mirrors_add(struct plan_work *work, Vx__Vol *vol, bool is_snapshot)
 		return plan_say(work, MIRROR_ACROSS, vol->name, vol->mirror_across, reason);
 	}
 	if (!is_snapshot && !layout.names_nolog && !LIFE_MUTANT(V192_MIRROR_LOGS)) {
-		add_host_logs(work, vol, &layout);
+		add_default_logs(work, vol, &layout);
 	}
 	if (layout.names_log && volume_plexes(work->after, vol).logs == 0) {
 		error = add_log_one(work, vol);
@@ -184,11 +184,7 @@ int plan_volume_mirror(struct plan_work *work)
 	int error = plan_find_volume(work, work->request->operand[0], &vol);
 
 	error = error == 0 ? plan_mirror_across(work, vol, plan_attr_mirror(work)) : error;
-	error = error == 0 ? plan_each_part(work, vol, mirror_one) : error;
-	if (error == 0) {
-		plan_warn_unlogged(work, vol);
-	}
-	return error;
+	return error == 0 ? plan_each_part(work, vol, mirror_one) : error;
 }
 
 /* ---- vxassist addlog ---- */
@@ -294,8 +290,8 @@ static void add_host_log(struct plan_work *work, Vx__Vol *vol, const struct layo
 	}
 }
 
-/* V192: without a log on each host of a mirror, the restart of a host costs a full copy. */
-static void add_host_logs(struct plan_work *work, Vx__Vol *vol, const struct layout *named)
+/* V49: a mirror gets logs. V192: without one on each host of a mirror, the restart of a host costs a full copy. */
+static void add_default_logs(struct plan_work *work, Vx__Vol *vol, const struct layout *named)
 {
 	const Vx__Config *config = work->after;
 	bool has_mirror[VX_DISKS_MAX], is_exported = false;
@@ -308,6 +304,16 @@ static void add_host_logs(struct plan_work *work, Vx__Vol *vol, const struct lay
 		if (has_mirror[i]) {
 			add_host_log(work, vol, named, config->dm[i]->host, has_mirror);
 		}
+	}
+
+	const struct plex_counts plexes = volume_plexes(config, vol);
+	const unsigned int count = plan_layout_log_count(config, plexes.data + plexes.moving);
+	struct layout logs = { .columns = 1, .log_min = 1, .log_max = count, .vol_rid = vol->rid };
+	char reason[VX_REASON_MAX];
+
+	if (!is_exported && plexes.logs == 0 && count > 0 && !plan_add_logs_beside(work, vol, count) &&
+	    plan_layout_disks(work, 1, &logs) == 0 && !logs_add(work, vol, &logs, reason)) {
+		plan_warn(work, "volume %s has no room for a log, so a resync may have to copy all of it", volume_whole(config, vol)->name);
 	}
 }
 
@@ -324,19 +330,25 @@ static int add_log_one(struct plan_work *work, Vx__Vol *vol)
 	if (mirrors < 2) {
 		return plan_say(work, LOG_UNMIRRORED, vol->name, plan_group_name(work), vol->name);
 	}
+
+	const unsigned int usual = plan_layout_log_count(work->after, (unsigned int)mirrors);
+	const size_t valid = volume_plexes(work->after, vol).logs_valid;
+	const bool has_usual = work->attrs.nlog.text == NULL && work->request->n_operand == 1 && valid >= MAX(usual, LAYOUT_LOGS);
+
 	layout.log_max = layout.log_min = value_or(&work->attrs.nlog, 1);
 	if (logs == 0 && work->attrs.nlog.text == NULL && mirrors + LAYOUT_LOGS <= VX_PLEXES_MAX) {
-		layout.log_max = plan_layout_log_count(work->after, (unsigned int)mirrors); /* as for a new volume */
+		layout.log_max = usual; /* as for a new volume */
 	}
 	layout.vol_rid = vol->rid;
 	error = attach_check_count(work, vol, layout.log_min);
-	if (error != 0) {
+	if (error != 0 || (!has_usual && logs_add(work, vol, &layout, reason))) {
 		return error;
 	}
-	if (!logs_add(work, vol, &layout, reason)) {
-		return plan_say(work, NO_SPACE, plan_group_name(work), size_format_exact(vol->len).text,
-				reason);
+	if (valid < layout.log_min) {
+		return plan_say(work, NO_SPACE, plan_group_name(work), size_format_exact(vol->len).text, reason);
 	}
+	/* A script for VxVM adds the logs that V49 has given the mirror already. */
+	plan_warn(work, "volume %s keeps the logs that it has: %s", vol->name, has_usual ? "nlog=1 adds another" : reason);
 	return 0;
 }
 
@@ -358,7 +370,8 @@ bool plan_add_logs_beside(struct plan_work *work, Vx__Vol *vol, unsigned int cou
 	for (size_t i = 0; i < extents; i++) {
 		const size_t index = record_index(work->after, RECORD_DM, extent[i].dm_rid);
 
-		if (has_mirror[index] && extent[i].len >= len && plan_disk_by_id(work, work->after->dm[index]->diskid) != NULL) {
+		if (has_mirror[index] && extent[i].len >= len && !work->after->dm[index]->failing &&
+		    plan_disk_by_id(work, work->after->dm[index]->diskid) != NULL) {
 			has_mirror[index] = false;
 			layout.disk[layout.disk_count++] = extent[i].dm_rid;
 		}

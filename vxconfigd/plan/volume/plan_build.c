@@ -6,6 +6,8 @@
 
 #include "vxconfigd/metadata/recreate.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
+#include "vxconfigd/metadata/volume/new_space.h"
+#include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/volume/sharing.h"
 #include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/plan/volume/plan_stopped.h"
@@ -112,6 +114,15 @@ static int init_zero(struct plan_work *work, const char *name)
 	return error == 0 ? plan_zero_begin(work, vol) : error;
 }
 
+/* V244: the undecided space stays as it is. The start may have to wait for the choice of a plex. */
+static int init_accept(struct plan_work *work, Vx__Vol *vol)
+{
+	for_each_part (part, work->after, vol) {
+		part->undecided_len = 0;
+	}
+	return volume_is_startable(work->after, vol) ? plan_start_one(work, vol) : 0;
+}
+
 /* V83: unlike in VxVM, "init active" does not declare the mirrors to be in sync. */
 int plan_build_init(struct plan_work *work)
 {
@@ -135,6 +146,9 @@ int plan_build_init(struct plan_work *work)
 	error = plan_find_volume(work, request->operand[1], &vol);
 	if (error != 0) {
 		return error;
+	}
+	if (!clean && new_space_is_undecided(work->after, vol)) {
+		return init_accept(work, vol);
 	}
 	if (!volume_is_empty(vol) && (clean || volume_is_started(vol))) {
 		return plan_say(work, BUILD_REFUSED, vol->name,

@@ -87,7 +87,7 @@ static int check_part(struct plan_work *work, Vx__Vol *part)
 		return plan_say(work, RELAYOUT_LAYERS, name,
 				"its mirrors may differ; run vxrecover");
 	}
-	if (volume_new_space(work->after, part) != NULL) {
+	if (volume_new_space(work->after, part) != NULL || part->undecided_len != 0) {
 		return plan_say(work, RELAYOUT_LAYERS, name,
 				"its new space is not zeroed yet; let that end (vxrecover -s)");
 	}

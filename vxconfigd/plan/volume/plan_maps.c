@@ -258,12 +258,16 @@ static bool volume_is_copied(const struct plan_work *work, const Vx__Vol *vol)
 }
 
 /* V243: an abort would leave a log that was rewritten in place for other regions as damaged. */
-static int volume_protect_blank(struct plan_work *work, const Vx__Vol *vol)
+static int volume_protect_blank(struct plan_work *work, Vx__Vol *vol)
 {
 	const Vx__Vol *old = config_vol_rid(work->before, vol->rid);
 
-	if (old == NULL || !volume_is_started(old) || !volume_zeroes_on_demand(work->before, old) ||
+	if (old == NULL || !volume_zeroes_on_demand(work->before, old) ||
 	    !volume_has_maps(work->after, vol) || LIFE_MUTANT(V243_MOVE)) {
+		return 0;
+	}
+	if (!volume_is_started(old) && !LIFE_MUTANT(V243_STOPPED)) {
+		maps_end(vol); /* V32: the logs of a stopped volume are written anew. */
 		return 0;
 	}
 

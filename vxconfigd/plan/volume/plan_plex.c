@@ -11,6 +11,7 @@
 #include "base/model/plex.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/volume/full_copy.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/plan/allocation/mirror_rule.h"
 #include "vxconfigd/plan/volume/plan_mend.h"
 #include "vxconfigd/plan/work/plan_end.h"
@@ -56,6 +57,9 @@ void plan_plex_choose(struct plan_work *work, const Vx__Vol *vol, Vx__Plex *plex
 {
 	Vx__Config *config = work->after;
 
+	if (plex->since_len != 0 && !plex_is_current(vol, plex)) { /* V244: it has missed the zeroes from there on. */
+		new_space_doubt(config, config_vol_rid(config, vol->rid), plex->since_len);
+	}
 	for (size_t i = 0; i < config->n_plex; i++) {
 		Vx__Plex *other = config->plex[i];
 

@@ -475,6 +475,7 @@ int plan_build_records(struct plan_work *work)
 		return error;
 	}
 	recreate_records(work->after, first_rid);
+	recreate_links(work->after, first_rid);
 	return config_check(work->after, reason) != 0 ? plan_say(work, DESCRIPTION_INVALID, reason)
 						      : 0;
 }

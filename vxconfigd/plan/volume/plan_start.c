@@ -10,6 +10,7 @@
 #include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/volume/plan_stopped.h"
+#include "vxconfigd/plan/volume/plan_zero.h"
 #include "vxconfigd/plan/work/plan_work.h"
 
 /*
@@ -99,6 +100,9 @@ int plan_start_check(struct plan_work *work, const Vx__Vol *vol)
 	}
 	if (volume_is_plexless(work->after, vol)) {
 		return plan_check_has_plex(work, vol);
+	}
+	if (!volume_is_undecided(work->after, vol) && plan_zero_check_decided(work, vol) != 0) {
+		return -VX_E_INVAL;
 	}
 	(void)plan_check_decided(work, work->after, vol); /* startall goes by the last message */
 	return volume_is_startable(work->before, vol) ? plan_say(work, VOLUME_SET_BACK, vol->name, plan_group_name(work)) :

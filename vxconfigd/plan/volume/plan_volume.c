@@ -8,6 +8,7 @@
 #include "base/id.h"
 #include "base/proto.h"
 #include "base/size.h"
+#include "base/text.h"
 #include "vxconfigd/metadata/volume/sharing.h"
 #include "vxconfigd/plan/allocation/mirror_across.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
@@ -262,7 +263,6 @@ static int make_finish(struct plan_work *work, Vx__Vol *vol, const struct layout
 	if (!layout->names_nolog && work->attrs.logtype.text == NULL && work->attrs.nlog.text == NULL) {
 		plan_zero_add_logs(work);
 	}
-	plan_warn_unlogged(work, vol);
 	make_warn_unmirrored(work, vol, layout);
 	return layout->init == LAYOUT_INIT_ZERO ? plan_zero_begin(work, vol) :
 						  plan_each_part(work, vol, make_pace);
@@ -286,6 +286,13 @@ int plan_volume_make(struct plan_work *work)
 	}
 	error = plan_layout_place(work->after, &layout, len, &allocation, reason);
 	if (error != 0) {
+		const bool has_logs = layout.log_max > 0;
+
+		layout.log_min = layout.log_max = 0;
+		if (has_logs && plan_layout_place(work->after, &layout, len, &allocation, (char[VX_REASON_MAX]){ 0 }) == 0) {
+			allocation_free(allocation);
+			text_append(reason, sizeof(reason), "; make it a little shorter (vxassist maxsize), or give it no log (layout=nolog)");
+		}
 		return plan_say(work, NO_SPACE, plan_group_name(work), size_format_exact(len).text,
 				reason);
 	}

@@ -32,6 +32,14 @@ int plan_zero_begin(struct plan_work *work, Vx__Vol *vol)
 	return plan_each_part(work, vol, zero_begin_flat);
 }
 
+int plan_zero_check_decided(struct plan_work *work, const Vx__Vol *vol)
+{
+	return new_space_is_undecided(work->after, vol)
+		       ? plan_say(work, NEW_SPACE_UNDECIDED, vol->name, plan_group_name(work),
+				  vol->name)
+		       : 0;
+}
+
 int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol)
 {
 	if (volume_awaits_image(vol)) {
@@ -43,7 +51,8 @@ int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol)
 					vol->name);
 		}
 	}
-	return vol->zeroing == 0 ? 0 : plan_say(work, VOLUME_ZEROING, vol->name);
+	return vol->zeroing == 0 ? plan_zero_check_decided(work, vol)
+				 : plan_say(work, VOLUME_ZEROING, vol->name);
 }
 
 static void zero_finish_upper(Vx__Config *config, uint64_t upper_rid)
@@ -196,7 +205,7 @@ static uint64_t blank_is_exact_from(const Vx__Config *before, const Vx__Vol *old
 	if (old == NULL) {
 		return 0;
 	}
-	if (old->blank != 0 && !volume_zeroes_on_demand(before, old)) {
+	if (old->blank != 0 && volume_new_space(before, old) == NULL) {
 		return vol->len;
 	}
 
@@ -255,6 +264,11 @@ int plan_zero_new_space(struct plan_work *work)
 			is_slow |= vol->blank == 0 && pass_is_slow(work, vol);
 		}
 	}
+	if (error == 0 && freed_is_taken(work->before, work->after, work->env->now_s)) { /* V246 */
+		plan_warn(work, "the new space was freed within the last day, and gets zeroes; "
+				"with init=active it keeps its data, and vxmake --from-backup "
+				"makes a removed volume again");
+	}
 	if (error == 0 && is_slow) {
 		plan_warn(work, "a disk has to write the zeroes of the new space, and writes there "
 				"wait for them, because the volume has no log with change maps");
@@ -270,7 +284,9 @@ static bool volume_is_sound(const struct plan_work *work, const Vx__Vol *old)
 			plex->is_log ? plex_is_valid_log(plex) && !plex_is_detached(plex)
 				     : !volume_is_started(old) && plex_is_current(old, plex);
 
-		if (is_needed && plan_disk_missed(work, plex) != NULL) {
+		if (is_needed &&
+		    (plan_disk_missed(work, plex) != NULL ||
+		     (plex->is_log && plex_failing_disk(work->before, plex) != NULL))) {
 			return false;
 		}
 	}
@@ -286,11 +302,20 @@ int plan_zero_check_maps(struct plan_work *work)
 
 		const Vx__Vol *vol = config_vol_rid(work->after, old->rid);
 
-		if (vol != NULL && volume_has_maps(work->before, old) &&
-		    !volume_has_maps(work->after, vol) && volume_is_sound(work, old)) {
-			const char *name = volume_whole(work->before, old)->name;
+		if (vol == NULL || vol->maps == old->maps) {
+			continue;
+		}
 
+		const char *name = volume_whole(work->before, old)->name;
+
+		if (volume_is_sound(work, old) && (volume_is_started(vol) || !work->flags.force)) {
 			return plan_say(work, NEW_SPACE_ZEROING, name, plan_group_name(work), name);
+		}
+		if (vol->undecided_len != 0) {
+			plan_warn(work,
+				  "volume %s loses the record of its new space, and cannot be used "
+				  "until you accept the old data there: vxvol -g %s init active %s",
+				  name, plan_group_name(work), name);
 		}
 	}
 	return 0;

@@ -8,6 +8,8 @@
 /* Makes vxiod zero a volume that this plan starts. Returns 0 or the error of a message. */
 [[nodiscard]] int plan_zero_begin(struct plan_work *work, Vx__Vol *vol);
 
+/* V244: refuses a volume with undecided space. */
+[[nodiscard]] int plan_zero_check_decided(struct plan_work *work, const Vx__Vol *vol);
 /* Refuses a change that would take a plex or data from or to a volume that is being zeroed. */
 [[nodiscard]] int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol);
 

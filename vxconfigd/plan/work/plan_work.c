@@ -14,7 +14,6 @@
 #include "vxconfigd/metadata/volume/failure_domain.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
-#include "vxconfigd/metadata/volume/unlogged.h"
 
 #define NAME_BASE_MAX (VX_NAME_MAX - 6) /* leaves room for '-' and five digits */
 #define NAME_NUMBERS 65536
@@ -302,16 +301,6 @@ void plan_warn(struct plan_work *work, const char *format, ...)
 		}
 	}
 	PROTO_ADD(work->reply->line, work->reply->n_line, proto_string(text));
-}
-
-void plan_warn_unlogged(struct plan_work *work, const Vx__Vol *vol)
-{
-	char cost[UNLOGGED_TEXT_SIZE];
-
-	if (volume_lacks_log(work->after, vol, cost)) {
-		plan_warn(work, "volume %s has no dirty region log: %s (vxassist -g %s addlog %s)", vol->name, cost,
-			  plan_group_name(work), vol->name);
-	}
 }
 
 void plan_warn_shared_disk(struct plan_work *work, const Vx__Config *before, const Vx__Vol *vol)

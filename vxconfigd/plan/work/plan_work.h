@@ -97,8 +97,6 @@ void plan_add_need_disk(struct plan *plan, const char *diskid);
 void plan_need_plex(struct plan_work *work, const Vx__Plex *plex);
 /* Adds the line "warning: TEXT" to the reply. */
 __attribute__((format(printf, 2, 3))) void plan_warn(struct plan_work *work, const char *format, ...);
-/* Warns if the volume is a large mirror without a log. */
-void plan_warn_unlogged(struct plan_work *work, const Vx__Vol *vol);
 /* V94: warns of each disk that the volume of `after` newly shares with its origin or a snapshot. */
 void plan_warn_shared_disk(struct plan_work *work, const Vx__Config *before, const Vx__Vol *vol);
 /* V195: warns of each volume of `after` whose mirrors are newly all in one failure domain. */

@@ -90,7 +90,7 @@ right 'mkfs -t ext4 -q /dev/vx/dsk/dg1/vol1' 'fs_has_blocks 10240'
 right 'mount -t ext4 /dev/vx/dsk/dg1/vol1 /mnt' \
 	'shows "^/dev/vx/dsk/dg1/vol1 /mnt ext4 " on a cat /proc/mounts; shows "^/dev/vx/dsk/dg1/vol1 " on a df /mnt'
 given 'echo first >/mnt/file; umount /mnt'
-right 'vxresize -g dg1 vol1 +10m' 'record "^v vol1 .*ACTIVE 40960 "; fs_has_blocks 20480'
+right 'vxresize -g dg1 -f vol1 +10m' 'record "^v vol1 .*ACTIVE 40960 "; fs_has_blocks 20480' # vxassist has just shrunk it (V247).
 right 'vxresize -g dg1 vol1 30m' 'record "^v vol1 .*ACTIVE 61440 "; fs_has_blocks 30720'
 given 'vxresize -g dg1 vol1 20m'
 right 'vxresize -g dg1 -b -F ext4 -t tag1 vol1 30m disk03' 'disks_are vol1-01 "disk01 disk03"; fs_has_blocks 30720'
