@@ -159,7 +159,7 @@ def measure_group_sizes(lab, rounds):
     figures, made = {}, 0
     for volumes in GROUP_SIZES:
         say(f"small changes among {volumes} volumes")
-        load(lab, (volumes - made) // MAKERS, "vxassist", "make", f"v{volumes}.%", "128k", "layout=mirror,nolog", "nmirror=2",
+        load(lab, (volumes - made) // MAKERS, "vxassist", "make", f"v{volumes}.%", "128k", "layout=mirror", "nmirror=2",
              "logtype=none", "init=active", clients=MAKERS)
         change = ("vxvol", "set", "comment=%", f"v{volumes}.{(volumes - made) // 2}")
         load(lab, CHANGES, *change)  # The history of outcomes fills, and the new devices appear.

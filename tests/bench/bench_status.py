@@ -28,7 +28,7 @@ def measure(lab, rounds):
     figures, made = {}, 0
     for volumes in GROUP_SIZES:
         say(f"reading the state of {volumes} volumes")
-        load(lab, (volumes - made) // MAKERS, "vxassist", "make", f"v{volumes}.%", "128k", "layout=mirror,nolog", "nmirror=2",
+        load(lab, (volumes - made) // MAKERS, "vxassist", "make", f"v{volumes}.%", "128k", "layout=mirror", "nmirror=2",
              "logtype=drl", "init=active", clients=MAKERS)
         figures[volumes], made = {command: [] for command in (PEER, *READERS)}, volumes
         for _ in range(rounds):
