@@ -339,7 +339,7 @@ static void node_start_absent(struct node *node, const char *reason)
 static void node_start_look(struct node *node)
 {
 	static const struct node_ask ask = {
-		VX__STEP__STEP_LOOK, VE_JOIN, false, true, "", 0, false,
+		VX__STEP__STEP_LOOK, VE_JOIN, false, true, "", 0,
 	};
 
 	if (node_work_of(node, VX__STEP__STEP_LOOK) == NULL) {
