@@ -107,7 +107,7 @@ PB := $(PLAIN)/schema/vxha.pb-c.c
 L := $(B)/lib
 
 DAEMONS := $(addprefix $(B)/bin/,vxclustd vxiod vxconfigd vxclustadm)
-CMDS := $(patsubst vxconfigd/cmd/%.c,$(B)/bin/%,$(wildcard vxconfigd/cmd/*.c))
+CMDS := $(addprefix $(B)/bin/,$(sort $(shell grep -o 'X(v[a-z]*)' vxconfigd/cmd/cli/utilities.h | tr -d 'X()')))
 UDEV_PROBE := $(B)/udev/vxha_id
 SNMPD := $(B)/snmp/vxsnmpd
 
@@ -208,8 +208,8 @@ $(B)/bin/vxconfigd: $(call obj,vxconfigd/vxconfigd.c) $(NEED_vxconfigd)
 	$(call link)
 $(UDEV_PROBE): $(call obj,packaging/udev/vxha_id.c) $(NEED_vxconfigd)
 	$(call link)
-$(CMDS): $(B)/bin/%: $(PLAIN)/obj/vxconfigd/cmd/%.o $(NEED_cmd)
-	$(call link)
+$(CMDS): $(B)/bin/%: $(call obj,vxconfigd/cmd/main.c) $(NEED_cmd)
+	$(call link,-Wl$(comma)--undefined=$*_run$(comma)--defsym=utility_run=$*_run)
 
 include packaging/install.mk packaging/packages.mk tests/tests.mk tests/simulators.mk tests/vm/vm.mk
 -include $(shell find $(sort $(PLAIN)/obj $(B)/obj) $(B)/sim $(B)/mutants $(B)/datasim $(B)/lifesim -name '*.d' 2>/dev/null)

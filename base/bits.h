@@ -8,15 +8,17 @@
 #include <stdint.h>
 #include <stdlib.h>
 
+#include "base/proto.h"
+
 static inline size_t bits_words(uint32_t bits)
 {
 	return ((size_t)bits + 63) / 64;
 }
 
-/* All clear; NULL when memory is out. free() it. */
+/* All clear. free() it. */
 static inline uint64_t *bits_new(uint32_t bits)
 {
-	return calloc(bits_words(bits), sizeof(uint64_t));
+	return record_alloc(bits_words(bits), sizeof(uint64_t));
 }
 
 static inline bool bits_get(const uint64_t *map, uint32_t bit)
@@ -87,12 +89,12 @@ static inline uint32_t bits_next(const uint64_t *map, uint32_t from, uint32_t bi
 	return bits;
 }
 
-/* As bytes, bit 0 of byte 0 first; NULL when memory is out. free() it. */
+/* As bytes, bit 0 of byte 0 first. free() it. */
 static inline uint8_t *bits_bytes(const uint64_t *map, uint32_t bits)
 {
-	uint8_t *bytes = calloc(1, ((size_t)bits + 7) / 8);
+	uint8_t *bytes = record_alloc(1, ((size_t)bits + 7) / 8);
 
-	for (uint32_t i = 0; bytes != NULL && i < bits; i++) {
+	for (uint32_t i = 0; i < bits; i++) {
 		bytes[i / 8] |= (uint8_t)(bits_get(map, i) << (i % 8));
 	}
 	return bytes;
@@ -103,7 +105,7 @@ static inline uint64_t *bits_of_bytes(const uint8_t *bytes, uint32_t bits)
 {
 	uint64_t *map = bits_new(bits);
 
-	for (uint32_t i = 0; map != NULL && i < bits; i++) {
+	for (uint32_t i = 0; i < bits; i++) {
 		bits_put(map, i, (bytes[i / 8] >> (i % 8) & 1) != 0);
 	}
 	return map;

@@ -2,7 +2,11 @@
 /* Texts and exit codes of errors. */
 #include "base/errors.h"
 
+#include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
+
+#include "base/limits.h"
 
 static const struct {
 	int code;
@@ -33,4 +37,14 @@ int vx_exit_code(int error)
 		return vx_errors[-error - VX_E_BASE].code;
 	}
 	return 5;
+}
+
+int vx_fail(char *out_reason, int error, const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(out_reason, VX_REASON_MAX, format, args);
+	va_end(args);
+	return error;
 }

@@ -66,5 +66,7 @@ enum vx_error {
 const char *vx_strerror(int error);
 /* Exit code of a utility that ends with this return value. */
 int vx_exit_code(int error);
+/* Prints the reason into out_reason (VX_REASON_MAX), and returns the error. */
+__attribute__((format(printf, 3, 4))) int vx_fail(char *out_reason, int error, const char *format, ...);
 
 #endif

@@ -9,6 +9,7 @@
 
 #include <json-c/json_object.h>
 
+#include "base/proto.h"
 #include "base/text.h"
 
 static struct json_object *fact_must(struct json_object *object)
@@ -51,11 +52,8 @@ void fact_set_flag(struct json_object *object, const char *key, bool flag)
 void json_add_text(struct json_object *object, const char *key, const char *value)
 {
 	size_t size = strlen(value) * strlen("\\xNN") + 1;
-	char *shown = calloc(size, 1);
+	char *shown = record_alloc(size, 1);
 
-	if (shown == NULL) {
-		abort();
-	}
 	text_escape(value, shown, size); /* JSON is UTF-8 */
 	json_object_object_add(object, key, fact_must(json_object_new_string(shown)));
 	free(shown);

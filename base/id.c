@@ -4,6 +4,7 @@
 
 #include <endian.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/random.h>
@@ -106,4 +107,18 @@ void id_text(const uint8_t *id, size_t length, char *out)
 		*out++ = digit[id[i] & 15];
 	}
 	*out = '\0';
+}
+
+void id_guid(const uint8_t random[ID_BYTES], size_t serial, char out[ID_GUID_SIZE])
+{
+	uint8_t id[ID_BYTES];
+	char hex[ID_TEXT];
+
+	memcpy(id, random, sizeof(id));
+	id[0] ^= (uint8_t)serial;
+	id[1] ^= (uint8_t)(serial >> 8);
+	id[6] = (uint8_t)((id[6] & 0x0f) | 0x40);
+	id[8] = (uint8_t)((id[8] & 0x3f) | 0x80);
+	id_text(id, sizeof(id), hex);
+	sprintf(out, "{%.8s-%.4s-%.4s-%.4s-%.12s}", hex, hex + 8, hex + 12, hex + 16, hex + 20);
 }

@@ -23,5 +23,8 @@ bool id_txn_age_ms(const uint8_t id[ID_BYTES], uint64_t *out_ms);
 uint64_t id_number(const uint8_t id[ID_BYTES]);
 /* Hexadecimal text of length bytes; out holds 2 * length + 1. */
 void id_text(const uint8_t *id, size_t length, char *out);
+/* Makes a UUID of version 4 in braces. The serial number tells those of the same random bytes apart. */
+#define ID_GUID_SIZE (ID_TEXT + 8)
+void id_guid(const uint8_t random[ID_BYTES], size_t serial, char out[ID_GUID_SIZE]);
 
 #endif

@@ -12,6 +12,7 @@
 #include <qb/qbdefs.h>
 
 #include "base/log.h"
+#include "base/proto.h"
 
 /* All that happens is served in its order: of lower ones libqb leaves out every third turn, which costs a call of the
  * kernel each time. */
@@ -47,11 +48,8 @@ static void loop_on_hangup(void *ctx, int signal)
 
 int loop_create(struct loop **out_loop)
 {
-	struct loop *loop = calloc(1, sizeof(*loop));
+	struct loop *loop = record_alloc(1, sizeof(*loop));
 
-	if (loop == NULL) {
-		return -ENOMEM;
-	}
 	loop->qb = qb_loop_create();
 	if (loop->qb == NULL) {
 		free(loop);

@@ -5,6 +5,9 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
+
+#include "base/limits.h"
 
 uint8_t *proto_pack(const void *message, size_t *out_length)
 {
@@ -273,4 +276,22 @@ void *record_alloc(size_t count, size_t size)
 		abort();
 	}
 	return memory;
+}
+
+void *block_alloc(size_t size)
+{
+	void *memory = aligned_alloc(VX_BLOCK, roundup(size, VX_BLOCK));
+
+	if (memory == NULL) {
+		abort();
+	}
+	return memory;
+}
+
+void proto_free_list(void *list, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		proto_free(((void **)list)[i]);
+	}
+	free(list);
 }

@@ -23,6 +23,8 @@ bool proto_equal(const void *a, const void *b);
 void proto_swap_field(void *a, void *b, const ProtobufCFieldDescriptor *field);
 /* NULL is allowed. */
 void proto_free(void *message);
+/* Frees an array of pointers to messages, and those. */
+void proto_free_list(void *list, size_t count);
 /* Packed bytes from malloc. */
 uint8_t *proto_pack(const void *message, size_t *out_length);
 char *proto_string(const char *text);
@@ -47,6 +49,8 @@ void proto_string_set(char **field, const char *value);
 
 /* calloc() that aborts when memory is out. count 0 is allowed. */
 void *record_alloc(size_t count, size_t size);
+/* The same for direct I/O. The memory is aligned to VX_BLOCK, and not cleared. */
+void *block_alloc(size_t size);
 
 /* protobuf-c ends the enum of each oneof with this value, whose name depends on its release. */
 #define ONEOF_INT_SIZE INT32_MAX

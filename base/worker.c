@@ -26,6 +26,7 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
+#include "base/proto.h"
 
 /*
  * corosync_cfg_get_node_addrs() has a buffer of 1 MiB on the stack, as do the dispatch functions of Corosync's libraries.
@@ -70,11 +71,8 @@ static void worker_collect(void *ctx, int revents);
 
 int worker_create(struct loop *loop, const char *name, size_t threads, struct worker **out_worker)
 {
-	struct worker *worker = calloc(1, sizeof(*worker));
+	struct worker *worker = record_alloc(1, sizeof(*worker));
 
-	if (worker == NULL) {
-		return -ENOMEM;
-	}
 	worker->loop = loop;
 	snprintf(worker->name, sizeof(worker->name), "%s", name);
 	TAILQ_INIT(&worker->queues);
@@ -187,10 +185,7 @@ static struct worker_queue *worker_queue_get(struct worker *worker, const char *
 			return queue;
 		}
 	}
-	queue = calloc(1, sizeof(*queue) + size);
-	if (queue == NULL) {
-		abort();
-	}
+	queue = record_alloc(1, sizeof(*queue) + size);
 	STAILQ_INIT(&queue->jobs);
 	memcpy(queue->name, name, size);
 	TAILQ_INSERT_TAIL(&worker->queues, queue, all);

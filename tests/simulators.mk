@@ -47,7 +47,7 @@ check-stories: $(B)/tests/vxlifesim ## play each trouble and each pair of them: 
 
 MUTANT_SIMULATORS = $(if $(MUTANT),$(shell tests/sim/test-mutants.sh --simulator $(MUTANT)),vxsim-mutants vxdatasim vxlifesim)
 check-mutants: mutant-programs ## drop each rule in turn, and expect a simulator to notice; MUTANT for one
-	$(if $(MUTANT_SIMULATORS),,$(error base/mutant.h has no mutation $(MUTANT)))
+	$(if $(MUTANT_SIMULATORS),,$(error tests/sim/mutants.h has no mutation $(MUTANT)))
 	$(Q)set -e; for simulator in $(MUTANT_SIMULATORS); do $(B)/tests/$$simulator --mutants $(MUTANT); done
 
 check-mutants-short: ## the same, but each search begins at a seed that is known to notice the mutation
@@ -70,10 +70,10 @@ $(B)/tests/vxsim: $(SIM_SRC:%.c=$(B)/sim/%.o) $(L)/libbase.a
 $(B)/tests/vxrivals: $(call obj,tests/sim/rivals.c) $(NEED_vxconfigd)
 	$(call link)
 
-# The same with the mutations of base/mutant.h, which no released program has.
+# The same with the mutations of tests/sim/mutants.h, which no released program has.
 $(B)/mutants/%.o: %.c $(PB)
 	$(call say,CC,$< (mutants))
-	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -DVX_SMALL -DVX_MUTANTS -MMD -MP -c -o $@ $<
+	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -DVX_SMALL -include tests/sim/mutants.h -MMD -MP -c -o $@ $<
 $(B)/tests/vxsim-mutants: $(SIM_SRC:%.c=$(B)/mutants/%.o) $(L)/libbase.a
 	$(call link)
 
@@ -83,7 +83,7 @@ DSIM_SRC := $(wildcard tests/datasim/*.c) tests/sim/runner.c base/format/drl_siz
 DSIM_WRAP := map_grain_len volconf_make mmap munmap madvise eventfd write close pread pwrite fdatasync qb_log_callsite_get2 qb_log_real_
 $(B)/datasim/%.o: %.c $(PB)
 	$(call say,CC,$< (datasim))
-	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -DVX_SMALL_DATA -DVX_MUTANTS -MMD -MP -c -o $@ $<
+	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -DVX_SMALL_DATA -include tests/sim/mutants.h -MMD -MP -c -o $@ $<
 $(B)/datasim/libvolio.a: $(LIB_volio:%.c=$(B)/datasim/%.o)
 	$(call say,AR,$@)
 	$(Q)rm -f $@ && ar rcs $@ $^
@@ -101,10 +101,10 @@ LIFE_WRAP := conf_get open close pread pwrite pwritev2 fallocate fdatasync fsync
 	glob sem_wait sem_post io_submit io_request_put copy_run volume_read \
 	request_gather answers_add drl_disk_tell_damage map_save_ranges plan_instant_event flock image_catch_signals image_write_full image_write_changes image_restore \
 	image_chain_open image_export_is_writable cib_load_live check_gather_management \
-	volconf_make sharing_begin protocol_has disk_content_find __open_2 __read_chk __pread_chk __poll_chk __realpath_chk __gethostname_chk
+	gnutls_set_default_priority_append volconf_make sharing_begin protocol_has disk_content_find __open_2 __read_chk __pread_chk __poll_chk __realpath_chk __gethostname_chk
 $(B)/lifesim/%.o: %.c $(PB)
 	$(call say,CC,$< (lifesim))
-	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -DVX_MUTANTS -MMD -MP -c -o $@ $<
+	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -include tests/sim/mutants.h -MMD -MP -c -o $@ $<
 	$(if $(filter $<,$(LIFE_MAINS)),$(Q)objcopy --redefine-sym main=$(notdir $*)_main $@)
 $(B)/tests/vxlifesim: $(LIFE_SRC:%.c=$(B)/lifesim/%.o) $(L)/libvolio.a \
 		$(addprefix $(L)/lib,cmd.a vxconfigd.a cpg.a agent.a base.a)

@@ -99,7 +99,7 @@ check-rooms: $(ROOMS:%=$(B)/rooms/%.linked) ## link each directory with only the
 $(B)/rooms/%.a: $$(call room_objects,$$*)
 	$(Q)mkdir -p $(@D) && rm -f $@ && ar rcsT $@ $^
 $(B)/rooms/%.linked: $$(call room_objects,$$*) $(ROOMS:%=$(B)/rooms/%.a) tests/lint/arrows.txt
-	$(call say,LD,$*/)$(CC) $(LDFLAGS) -Wl,-S,--defsym=main=0,--allow-multiple-definition -o $@ $(filter %.o,$^) \
+	$(call say,LD,$*/)$(CC) $(LDFLAGS) -Wl,-S,--defsym=main=0,--defsym=utility_run=0,--allow-multiple-definition -o $@ $(filter %.o,$^) \
 		$(patsubst %,$(B)/rooms/%.a,$(shell tests/lint/arrows --below $*)) $(PKG_LIBS) $(SNMP_LIBS) -ldl
 
 check-syntax: $(PB) ## compile the sources of the product without making objects

@@ -171,8 +171,7 @@ static int settle_await_turn(uint64_t end_ms, int *out_fd, char *out_reason)
 	if (fd < 0 && errno != ENOENT) {
 		int rc = -errno;
 
-		snprintf(out_reason, VX_REASON_MAX, "%.300s: %s", path, vx_strerror(rc));
-		return rc;
+		return vx_fail(out_reason, rc, "%.300s: %s", path, vx_strerror(rc));
 	}
 	while (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
 		if (clock_ms() > end_ms) {

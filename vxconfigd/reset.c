@@ -61,8 +61,7 @@ static int reset_explain(int error, const char *who, char *out_reason)
 	if (error == -VX_E_NODAEMON) {
 		return 0; /* then it keeps nothing */
 	}
-	snprintf(out_reason, VX_REASON_MAX, "%s: %s", who, vx_strerror(error));
-	return error;
+	return vx_fail(out_reason, error, "%s: %s", who, vx_strerror(error));
 }
 
 static int reset_check_cluster(char *out_reason)

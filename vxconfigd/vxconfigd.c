@@ -414,10 +414,7 @@ int main(int argc, char **argv)
 	if (options.check_conf != NULL) {
 		return configd_check_conf(options.check_conf);
 	}
-	main_state = calloc(1, sizeof(*main_state));
-	if (main_state == NULL) {
-		abort();
-	}
+	main_state = record_alloc(1, sizeof(*main_state));
 	rc = configd_begin(main_state, &options);
 	if (rc >= 0) {
 		conf_free(main_state->configd.conf);

@@ -46,7 +46,7 @@ static void adm_json_view(json_object *root, const Vx__View *view)
 		fact_set_number(item, "preference", member->preference);
 	}
 	for (size_t i = 0; i < view->n_joiner; i++) {
-		const Vx__Member *joiner = adm_member(view, view->joiner[i]);
+		const Vx__Member *joiner = cview_member(view, view->joiner[i]);
 		json_object *item = json_entry(joiners);
 
 		json_add_number(item, "nodeid", view->joiner[i]);
@@ -103,7 +103,7 @@ int adm_json_nodestate(FILE *out, const Vx__AdmState *state)
 	json_add_number(root, "reconfig_seqnum", state->seqnum);
 	fact_set_number(root, "preference", state->preference);
 	if (view != NULL) {
-		const Vx__Member *master = adm_member(view, view->master);
+		const Vx__Member *master = cview_member(view, view->master);
 
 		json_add_number(root, "epoch", view->epoch);
 		adm_json_note(root, "cluster", view->cluster);

@@ -57,16 +57,6 @@ const char *adm_left_text(Vx__LeaveHow how)
 	return (size_t)how < VX_COUNT_OF(text) ? text[how] : "unknown";
 }
 
-const Vx__Member *adm_member(const Vx__View *view, uint32_t nodeid)
-{
-	for (size_t i = 0; view != NULL && i < view->n_member; i++) {
-		if (view->member[i]->nodeid == nodeid) {
-			return view->member[i];
-		}
-	}
-	return NULL;
-}
-
 /* ---- masks ---- */
 
 struct adm_mask {
@@ -89,7 +79,7 @@ static void adm_show_masks(FILE *out, const Vx__View *view, bool open)
 	}
 	/* of the reconfiguration that runs: once the view is open nobody joins or leaves */
 	for (size_t i = 0; !open && i < view->n_joiner; i++) {
-		const Vx__Member *joiner = adm_member(view, view->joiner[i]);
+		const Vx__Member *joiner = cview_member(view, view->joiner[i]);
 
 		if (joiner != NULL) {
 			adm_mask_set(&joiners, joiner->nid);
@@ -126,8 +116,8 @@ static uint32_t adm_neighbor(const Vx__View *view, uint32_t self)
 static void adm_show_ids(FILE *out, const Vx__AdmState *state)
 {
 	const Vx__View *view = state->view;
-	const Vx__Member *self = adm_member(view, state->self);
-	const Vx__Member *master = view != NULL ? adm_member(view, view->master) : NULL;
+	const Vx__Member *self = cview_member(view, state->self);
+	const Vx__Member *master = view != NULL ? cview_member(view, view->master) : NULL;
 
 	if (self != NULL) {
 		fprintf(out, "\tnodeId=%" PRIu32 "\n", self->nid);

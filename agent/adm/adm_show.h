@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
+#include "base/members.h"
 #include "vxha.pb-c.h"
 
 /* "state: cluster member" and what belongs to it; verbose: ids, masks, last reconfigurations. */
@@ -21,8 +22,6 @@ void adm_show_volumes(FILE *out, const Vx__IodReport *report);
 const char *adm_state_text(Vx__NodeState state); /* "cluster member" */
 const char *adm_step_text(Vx__Step step);	 /* "suspend" */
 const char *adm_left_text(Vx__LeaveHow how);	 /* "lost" */
-/* Member of the view by Corosync's node id, NULL if there is none. */
-const Vx__Member *adm_member(const Vx__View *view, uint32_t nodeid);
 bool adm_is_open_of(const Vx__OpenBy *open, const Vx__VolInfo *volume);
 
 #endif

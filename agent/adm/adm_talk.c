@@ -2,12 +2,12 @@
 /* vxclustadm's conversation with vxclustd. */
 #include "agent/adm/adm_talk.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <unistd.h>
 
 #include "base/errors.h"
 #include "base/ipc/ipc.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 
 struct adm_talk {
@@ -17,14 +17,11 @@ struct adm_talk {
 
 int adm_talk_open(const char *service, struct adm_talk **out_talk)
 {
-	struct adm_talk *talk = calloc(1, sizeof(*talk));
+	struct adm_talk *talk = record_alloc(1, sizeof(*talk));
 	Vx__Register reg = VX__REGISTER__INIT;
 	Vx__Ipc msg = VX__IPC__INIT;
 	int rc;
 
-	if (talk == NULL) {
-		return -ENOMEM;
-	}
 	rc = ipc_call_open(service, &talk->call);
 	if (rc != 0) {
 		free(talk);

@@ -6,8 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/proto.h"
-
 struct value {
 	char text[2 * VX_REASON_MAX];
 };

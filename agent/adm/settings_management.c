@@ -10,7 +10,6 @@
 #include "agent/pacemaker/instance.h"
 #include "agent/pacemaker/transition_parse.h"
 #include "base/facts.h"
-#include "base/limits.h"
 #include "base/text.h"
 
 #define PASSING_OPTIONS \

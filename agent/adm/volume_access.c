@@ -2,7 +2,6 @@
 /* Whether another node is a better place for a volume than this one. */
 #include "agent/adm/volume_access.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/model/availability.h"

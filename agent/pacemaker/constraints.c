@@ -9,6 +9,7 @@
 
 #include "agent/pacemaker/cib.h"
 #include "agent/pacemaker/cib_tree.h"
+#include "base/proto.h"
 
 #define SCORE_INFINITY 1000000
 
@@ -23,16 +24,6 @@ struct constraints {
 struct side {
 	const char *id, *detail;
 };
-
-static void *zeroed(size_t count, size_t size)
-{
-	void *memory = calloc(count + 1, size);
-
-	if (memory == NULL) {
-		abort();
-	}
-	return memory;
-}
 
 /* ---- the matrix ---- */
 
@@ -53,7 +44,7 @@ static bool *primitives_named(const struct constraints *constraints, const char 
 {
 	const xmlNode *configuration = element_find(constraints->cib, "configuration", NULL);
 	const xmlNode *tag = element_find(configuration, "tag", id);
-	bool *is_named = zeroed(constraints->count, sizeof(*is_named));
+	bool *is_named = record_alloc(constraints->count, sizeof(*is_named));
 
 	for (size_t i = 0; i < constraints->count; i++) {
 		is_named[i] = primitive_is_part_of(constraints->primitive[i], id);
@@ -229,7 +220,7 @@ struct constraints *constraints_read(const xmlNode *cib)
 {
 	const xmlNode *resources = element_find(cib, "resources", NULL);
 	const xmlNode *section = element_find(cib, "constraints", NULL);
-	struct constraints *constraints = zeroed(0, sizeof(*constraints));
+	struct constraints *constraints = record_alloc(1, sizeof(*constraints));
 	size_t count = 0;
 
 	FOR_EACH_ELEMENT(primitive, resources, "primitive")
@@ -237,8 +228,8 @@ struct constraints *constraints_read(const xmlNode *cib)
 		count++;
 	}
 	constraints->cib = cib;
-	constraints->primitive = (const xmlNode **)zeroed(count, sizeof(const xmlNode *));
-	constraints->direct = zeroed(count * count, sizeof(*constraints->direct));
+	constraints->primitive = (const xmlNode **)record_alloc(count, sizeof(const xmlNode *));
+	constraints->direct = record_alloc(count * count, sizeof(*constraints->direct));
 	FOR_EACH_ELEMENT(primitive, resources, "primitive")
 	{
 		constraints->primitive[constraints->count++] = primitive;
@@ -297,8 +288,8 @@ static size_t index_of(const struct constraints *constraints, const xmlNode *pri
 static unsigned int follow(const struct constraints *constraints, size_t dependent, size_t provider,
 			   enum relation relation)
 {
-	size_t *queue = zeroed(constraints->count, sizeof(*queue)), length = 1;
-	bool *is_queued = zeroed(constraints->count, sizeof(*is_queued));
+	size_t *queue = record_alloc(constraints->count + 1, sizeof(*queue)), length = 1;
+	bool *is_queued = record_alloc(constraints->count, sizeof(*is_queued));
 	unsigned int found = 0;
 
 	queue[0] = dependent;

@@ -18,6 +18,7 @@
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/log.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 
 #define FENCE_HELPER "vxclustadm"
@@ -343,11 +344,8 @@ bool fence_is_disabled(const struct fence *fence)
 int fence_create(struct loop *loop, bool unsafe_none, const struct fence_ops *ops, void *ctx,
 		 struct fence **out_fence)
 {
-	struct fence *fence = calloc(1, sizeof(*fence));
+	struct fence *fence = record_alloc(1, sizeof(*fence));
 
-	if (fence == NULL) {
-		return -ENOMEM;
-	}
 	*fence = (struct fence){
 		.loop = loop, .ops = ops, .ctx = ctx, .unsafe_none = unsafe_none, .fd = -1
 	};

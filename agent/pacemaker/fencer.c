@@ -11,6 +11,8 @@
 
 #include <crm/stonith-ng.h>
 
+#include "base/proto.h"
+
 #define FENCER_TIMEOUT_S 2
 /* Pacemaker 3 no longer has T_STONITH_NOTIFY_FENCE in its public header; the name is part of its protocol. */
 #define FENCER_NOTIFY_FENCE "st_notify_fence"
@@ -29,11 +31,8 @@ static struct fencer *fencer_only;
 
 int fencer_open(struct fencer **out_fencer)
 {
-	struct fencer *fencer = calloc(1, sizeof(*fencer));
+	struct fencer *fencer = record_alloc(1, sizeof(*fencer));
 
-	if (fencer == NULL) {
-		return -ENOMEM;
-	}
 	fencer->fd = -1;
 	setlogmask(LOG_UPTO(LOG_WARNING)); /* the library writes a line for each question */
 	*out_fencer = fencer;

@@ -19,6 +19,7 @@
 #include "base/limits.h"
 #include "base/log.h"
 #include "base/paths.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 
 #define PACEMAKER_ARGS_MAX 12
@@ -69,13 +70,10 @@ static void pacemaker_request_free(struct pacemaker_request *request)
 __attribute__((sentinel)) static struct pacemaker_request *pacemaker_request_new(const char *tool,
 										 ...)
 {
-	struct pacemaker_request *request = calloc(1, sizeof(*request));
+	struct pacemaker_request *request = record_alloc(1, sizeof(*request));
 	const char *word = tool;
 	va_list words;
 
-	if (request == NULL) {
-		return NULL;
-	}
 	request->timeout_ms = VX_TOOL_MS;
 	va_start(words, tool);
 	for (size_t i = 0; word != NULL; i++, word = va_arg(words, const char *)) {
@@ -471,11 +469,8 @@ int pacemaker_stops_without_quorum(struct pacemaker *pacemaker, const char *node
 
 int pacemaker_create(struct loop *loop, struct pacemaker **out_pacemaker)
 {
-	struct pacemaker *pacemaker = calloc(1, sizeof(*pacemaker));
+	struct pacemaker *pacemaker = record_alloc(1, sizeof(*pacemaker));
 
-	if (pacemaker == NULL) {
-		return -ENOMEM;
-	}
 	pacemaker->loop = loop;
 	cib_parse("", &pacemaker->cib);
 	pacemaker->node.pacemaker = pacemaker;

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/proto.h"
 
 #define STATUS_SCHEMA 1
 #define INDEX_MAX (2 * (1 + VX_NAME_MAX) + 1) /* two names with their lengths, and a node id */
@@ -285,11 +286,8 @@ static int mib_replace(struct mib *mib, struct json_object *status)
 
 struct mib *mib_create(const struct mib_agent *agent)
 {
-	struct mib *mib = calloc(1, sizeof(*mib));
+	struct mib *mib = record_alloc(1, sizeof(*mib));
 
-	if (mib == NULL) {
-		return NULL;
-	}
 	mib->agent = agent;
 	if (mib_replace(mib, NULL) != 0) {
 		free(mib);

@@ -14,6 +14,7 @@
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/paths.h"
+#include "base/proto.h"
 #include "base/text.h"
 
 #define CONF_SHOWN_MAX 128
@@ -194,12 +195,9 @@ static int conf_parse(struct conf *conf, FILE *file, const char *path, char *out
 int conf_read(const char *path, struct conf **out_conf, char *out_reason)
 {
 	const char *name = path != NULL ? path : path_conf_file();
-	struct conf *conf = calloc(1, sizeof(*conf));
+	struct conf *conf = record_alloc(1, sizeof(*conf));
 	int rc = 0;
 
-	if (conf == NULL) {
-		return -ENOMEM;
-	}
 	for (int i = 0; i < CONF_COUNT; i++) {
 		conf->value[i] = strdup(conf_table[i].standard);
 		if (conf->value[i] == NULL) {

@@ -15,6 +15,7 @@
 #include "base/ipc/ipc_socket.h"
 #include "base/limits.h"
 #include "base/log.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 
 #define IPC_FLUSH_MS 2
@@ -227,11 +228,8 @@ static void ipc_client_try(void *ctx)
 int ipc_client_create(struct loop *loop, const char *name, const struct ipc_client_ops *ops,
 		      void *ctx, struct ipc_client **out_client)
 {
-	struct ipc_client *client = calloc(1, sizeof(*client));
+	struct ipc_client *client = record_alloc(1, sizeof(*client));
 
-	if (client == NULL) {
-		return -ENOMEM;
-	}
 	client->loop = loop;
 	client->name = name;
 	client->ops = ops;
@@ -375,12 +373,9 @@ int ipc_call_open(const char *name, struct ipc_call **out_call)
 int ipc_call_open_look(const char *name, int (*look)(void *ctx), void *ctx,
 		       struct ipc_call **out_call)
 {
-	struct ipc_call *call = calloc(1, sizeof(*call));
+	struct ipc_call *call = record_alloc(1, sizeof(*call));
 	int rc;
 
-	if (call == NULL) {
-		return -ENOMEM;
-	}
 	STAILQ_INIT(&call->out.queue);
 	rc = ipc_call_connect(call, name, look, ctx);
 	if (rc == -VX_E_NODAEMON) {

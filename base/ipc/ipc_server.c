@@ -16,6 +16,7 @@
 #include "base/ipc/ipc_socket.h"
 #include "base/limits.h"
 #include "base/log.h"
+#include "base/proto.h"
 
 #define IPC_GROUP "vxha"
 #define IPC_FLUSH_MS 2
@@ -135,11 +136,8 @@ static int ipc_admit(struct ipc_server *server, qb_ipcs_connection_t *c, int fd,
 		return -EAGAIN;
 	}
 
-	struct ipc_peer *peer = calloc(1, sizeof(*peer));
+	struct ipc_peer *peer = record_alloc(1, sizeof(*peer));
 
-	if (peer == NULL) {
-		return -ENOMEM;
-	}
 	peer->server = server;
 	peer->connection = c;
 	peer->fd = fd;
@@ -357,11 +355,8 @@ int ipc_server_create(struct loop *loop, const char *name, const struct ipc_serv
 		.dispatch_mod = ipc_dispatch_mod,
 		.dispatch_del = ipc_dispatch_del,
 	};
-	struct ipc_server *server = calloc(1, sizeof(*server));
+	struct ipc_server *server = record_alloc(1, sizeof(*server));
 
-	if (server == NULL) {
-		return -ENOMEM;
-	}
 
 	const struct group *group = getgrnam(IPC_GROUP);
 

@@ -3,7 +3,6 @@
 #include "base/model/data_link.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "base/errors.h"

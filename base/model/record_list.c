@@ -7,6 +7,8 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/proto.h"
+
 #define LIST_LONG 64
 
 #define HEAD_FITS(type)                                                                  \
@@ -98,11 +100,8 @@ struct record_head *record_list_named(struct record_list list, const char *name)
 void record_list_add(struct record_list list, struct record_head *record)
 {
 	size_t place = *list.count;
-	struct record_head **item = realloc(*list.item, (place + 1) * sizeof(*item));
+	struct record_head **item = proto_grow(*list.item, place, sizeof(*item));
 
-	if (item == NULL) {
-		abort();
-	}
 	for (; place > 0 && item[place - 1]->rid > record->rid; place--) {
 		item[place] = item[place - 1];
 	}

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "base/loop.h"
+#include "base/proto.h"
 
 #define CAPTURE_KILL_MS 50
 #define CAPTURE_OUTPUT_MAX (64 * 1024 * 1024)
@@ -63,11 +64,8 @@ static char *capture_text(int fd)
 
 	size = size < CAPTURE_OUTPUT_MAX ? size : CAPTURE_OUTPUT_MAX;
 
-	char *text = calloc(1, size + 1);
+	char *text = record_alloc(1, size + 1);
 
-	if (text == NULL) {
-		abort();
-	}
 	if (size > 0 && pread(fd, text, size, 0) < 0) {
 		text[0] = '\0';
 	}

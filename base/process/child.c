@@ -18,6 +18,7 @@
 #include "base/process/oom.h"
 #include "base/process/pidfd.h"
 #include "base/process/spawn.h"
+#include "base/proto.h"
 
 #define CHILD_PATH "/usr/sbin:/usr/bin:/sbin:/bin"
 #define CHILD_PATH_MAX 4096
@@ -187,12 +188,9 @@ int child_spawn(struct loop *loop, const struct child_spec *spec,
 		void (*ended)(void *ctx, const struct child_end *end), void *ctx,
 		struct child **out_child)
 {
-	struct child *child = calloc(1, sizeof(*child));
+	struct child *child = record_alloc(1, sizeof(*child));
 	int rc;
 
-	if (child == NULL) {
-		return -ENOMEM;
-	}
 	*child = (struct child){
 		.loop = loop, .ended = ended, .ctx = ctx, .pid_fd = -1, .output_fd = -1
 	};

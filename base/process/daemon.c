@@ -20,6 +20,7 @@
 #include "base/log.h"
 #include "base/process/oom.h"
 #include "base/paths.h"
+#include "base/proto.h"
 
 #define DAEMON_READY '\0' /* never part of a text */
 #define DAEMON_BUSY_STATUS 125 /* of a child that has lost the lock to another daemon */
@@ -187,13 +188,10 @@ static void daemon_say(const struct daemon *daemon, const char *name, const char
 
 int daemon_start(const char *name, bool foreground, struct daemon **out_daemon, pid_t *out_pid)
 {
-	struct daemon *daemon = calloc(1, sizeof(*daemon));
+	struct daemon *daemon = record_alloc(1, sizeof(*daemon));
 	const char *where;
 	int rc;
 
-	if (daemon == NULL) {
-		abort();
-	}
 	signal(SIGPIPE, SIG_IGN);
 	signal(SIGXFSZ, SIG_IGN); /* a log file at its limit is a failed write, as on a full disk */
 	signal(SIGHUP, SIG_IGN);  /* until the main loop takes it */

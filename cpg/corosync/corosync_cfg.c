@@ -9,6 +9,7 @@
 #include <corosync/cfg.h>
 
 #include "base/errors.h"
+#include "base/proto.h"
 
 struct corosync_cfg {
 	struct loop *loop;
@@ -57,12 +58,9 @@ int corosync_cfg_create(struct loop *loop, void (*shutdown)(void *ctx, bool forc
 			struct corosync_cfg **out_cfg)
 {
 	static const corosync_cfg_callbacks_t callbacks = { cfg_on_shutdown };
-	struct corosync_cfg *cfg = calloc(1, sizeof(*cfg));
+	struct corosync_cfg *cfg = record_alloc(1, sizeof(*cfg));
 	cs_error_t error;
 
-	if (cfg == NULL) {
-		return -ENOMEM;
-	}
 	*cfg = (struct corosync_cfg){ .loop = loop, .shutdown = shutdown, .ctx = ctx };
 	error = corosync_cfg_initialize(&cfg->handle, &callbacks);
 	if (error != CS_OK) {

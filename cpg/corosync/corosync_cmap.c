@@ -12,6 +12,7 @@
 
 #include "base/errors.h"
 #include "base/paths.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 
 #define CMAP_PLACES 128 /* numbers in nodelist.node.N that are looked at */
@@ -46,9 +47,8 @@ static int cmap_read_nodes(cmap_handle_t handle, struct cluster_info *out_info, 
 			continue;
 		}
 		if (out_info->count == VX_NODES_MAX) {
-			snprintf(out_reason, VX_REASON_MAX,
+			return vx_fail(out_reason, -VX_E_INVAL,
 				 "corosync.conf names more than %d nodes", VX_NODES_MAX);
-			return -VX_E_INVAL;
 		}
 		cmap_text(handle, place, "ring0_addr", node.addr, sizeof(node.addr));
 		cmap_text(handle, place, "name", node.name, sizeof(node.name));
@@ -58,8 +58,7 @@ static int cmap_read_nodes(cmap_handle_t handle, struct cluster_info *out_info, 
 		out_info->node[out_info->count++] = node;
 	}
 	if (out_info->count == 0) {
-		snprintf(out_reason, VX_REASON_MAX, "corosync.conf has no nodelist");
-		return -VX_E_INVAL;
+		return vx_fail(out_reason, -VX_E_INVAL, "corosync.conf has no nodelist");
 	}
 	qsort(out_info->node, out_info->count, sizeof(out_info->node[0]), cluster_node_order);
 	return 0;
@@ -145,17 +144,15 @@ size_t corosync_cmap_key(uint8_t out_key[COROSYNC_KEY_MAX])
 int cluster_name_check(const char *name, char *out_reason)
 {
 	if (name[0] == '\0') {
-		snprintf(out_reason, VX_REASON_MAX,
+		return vx_fail(out_reason, -VX_E_INVAL,
 			 "corosync.conf gives the cluster no name (totem.cluster_name): labels of disks "
 			 "say by it whose they are");
-		return -VX_E_INVAL;
 	}
 	if (strlen(name) > VX_CLUSTERNAME_MAX) {
-		snprintf(out_reason, VX_REASON_MAX,
+		return vx_fail(out_reason, -VX_E_INVAL,
 			 "the name of the cluster has %zu bytes (totem.cluster_name in corosync.conf), at "
 			 "most %d are possible: it is written into the labels of disks",
 			 strlen(name), VX_CLUSTERNAME_MAX);
-		return -VX_E_INVAL;
 	}
 	return 0;
 }
@@ -314,12 +311,9 @@ static cs_error_t timing_track(struct corosync_timing *timing)
 int corosync_timing_create(struct loop *loop, void (*changed)(void *ctx), void *ctx,
 			   struct corosync_timing **out_timing)
 {
-	struct corosync_timing *timing = calloc(1, sizeof(*timing));
+	struct corosync_timing *timing = record_alloc(1, sizeof(*timing));
 	cs_error_t error;
 
-	if (timing == NULL) {
-		return -ENOMEM;
-	}
 	*timing = (struct corosync_timing){ .loop = loop, .changed = changed, .ctx = ctx };
 	error = cmap_initialize(&timing->handle);
 	if (error != CS_OK) {

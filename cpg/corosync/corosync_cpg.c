@@ -14,6 +14,7 @@
 
 #include "base/errors.h"
 #include "base/limits.h"
+#include "base/proto.h"
 
 #define CPG_RETRY_MS 2
 
@@ -162,12 +163,9 @@ int corosync_cpg_create(struct loop *loop, const char *group, const struct coros
 		.cpg_totem_confchg_fn = cpg_on_totem,
 		.flags = CPG_MODEL_V1_DELIVER_INITIAL_TOTEM_CONF,
 	};
-	struct corosync_cpg *cpg = calloc(1, sizeof(*cpg));
+	struct corosync_cpg *cpg = record_alloc(1, sizeof(*cpg));
 	cs_error_t error;
 
-	if (cpg == NULL) {
-		return -ENOMEM;
-	}
 	STAILQ_INIT(&cpg->queue);
 	cpg->loop = loop;
 	cpg->ops = ops;

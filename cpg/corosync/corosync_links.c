@@ -6,7 +6,6 @@
  */
 #include "cpg/corosync/corosync_links.h"
 
-#include <errno.h>
 #include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,6 +14,7 @@
 #include <corosync/cfg.h>
 
 #include "base/errors.h"
+#include "base/proto.h"
 
 struct corosync_reader {
 	corosync_cfg_handle_t cfg;
@@ -24,11 +24,7 @@ struct corosync_reader {
 
 int corosync_reader_create(struct corosync_reader **out_reader)
 {
-	struct corosync_reader *reader = calloc(1, sizeof(*reader));
-
-	if (reader == NULL) {
-		return -ENOMEM;
-	}
+	struct corosync_reader *reader = record_alloc(1, sizeof(*reader));
 
 	int error = corosync_settings_open(&reader->settings);
 

@@ -10,6 +10,7 @@
 #include <corosync/quorum.h>
 
 #include "base/errors.h"
+#include "base/proto.h"
 
 struct corosync_quorum {
 	struct loop *loop;
@@ -88,12 +89,9 @@ int corosync_quorum_create(struct loop *loop, const struct corosync_quorum_ops *
 		.quorum_notify_fn = quorum_on_quorum,
 		.nodelist_notify_fn = quorum_on_nodelist,
 	};
-	struct corosync_quorum *quorum = calloc(1, sizeof(*quorum));
+	struct corosync_quorum *quorum = record_alloc(1, sizeof(*quorum));
 	uint32_t type;
 
-	if (quorum == NULL) {
-		return -ENOMEM;
-	}
 	quorum->loop = loop;
 	quorum->ops = ops;
 	quorum->ctx = ctx;

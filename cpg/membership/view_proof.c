@@ -20,6 +20,7 @@
 
 #include <string.h>
 
+#include "base/array.h"
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "base/timeouts.h"
@@ -241,12 +242,7 @@ void view_proof(struct view_core *core, struct view_effects *fx)
 
 static bool view_look_names(const struct view_event *event, uint32_t nodeid)
 {
-	for (size_t i = 0; i < event->nodeid_count; i++) {
-		if (event->nodeid[i] == nodeid) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(event->nodeid, event->nodeid_count, nodeid);
 }
 
 void view_on_looked(struct view_core *core, const struct view_event *event,

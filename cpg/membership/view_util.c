@@ -8,6 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
+#include "base/proto.h"
+
 #define VIEW_FX_FIRST 16
 
 struct view_effect *view_fx(struct view_effects *fx, enum view_effect_type type)
@@ -67,11 +70,8 @@ void view_fx_mark(struct view_effects *fx, const char *format, ...)
 struct view_packet *view_fx_send(struct view_core *core, struct view_effects *fx,
 				 enum view_packet_type type)
 {
-	struct view_packet *packet = calloc(1, sizeof(*packet));
+	struct view_packet *packet = record_alloc(1, sizeof(*packet));
 
-	if (packet == NULL) {
-		abort();
-	}
 	packet->type = type;
 	packet->from = core->nodeid;
 	packet->epoch = core->have_view ? core->view.epoch : 0;
@@ -104,12 +104,7 @@ int view_node_index(const struct view_core *core, uint32_t nodeid, uint32_t pid)
 /* A member of the group whose node totem does not name is a ghost, not a member. */
 bool view_in_totem(const struct view_core *core, uint32_t nodeid)
 {
-	for (size_t i = 0; i < core->totem_count; i++) {
-		if (core->totem[i] == nodeid) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(core->totem, core->totem_count, nodeid);
 }
 
 bool view_in_ring(const struct view_core *core, uint32_t nodeid, uint32_t pid)

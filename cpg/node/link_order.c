@@ -2,8 +2,7 @@
 /* Which of Corosync's links carry the data of exported disks, and in which order. */
 #include "cpg/node/link_order.h"
 
-#include <string.h>
-
+#include "base/array.h"
 #include "base/proto.h"
 
 #define NO_LINK VX_LINKS_MAX
@@ -72,12 +71,7 @@ struct link_order link_order_own(const struct corosync_links *links, uint32_t se
 
 static bool order_has(const struct link_order *order, uint32_t number)
 {
-	for (size_t i = 0; i < order->count; i++) {
-		if (order->number[i] == number) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(order->number, order->count, number);
 }
 
 /* The host decides where it serves. Among those links this node keeps to its own, if it has any. */

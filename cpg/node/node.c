@@ -3,12 +3,12 @@
  * events. */
 #include "cpg/node/node_inner.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/array.h"
 #include "base/errors.h"
 #include "base/fault.h"
 #include "base/log.h"
@@ -254,12 +254,7 @@ static bool node_is_split_from(const struct node *node, uint32_t nodeid)
 
 bool node_is_uncovered(const struct node *node, uint32_t nodeid)
 {
-	for (size_t i = 0; i < node->uncovered.count; i++) {
-		if (node->uncovered.nodeid[i] == nodeid) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(node->uncovered.nodeid, node->uncovered.count, nodeid);
 }
 
 bool node_fencing_is_overdue(const struct node *node, uint32_t nodeid)
@@ -622,11 +617,8 @@ int node_create(struct loop *loop, const struct conf *conf, void (*ended)(void *
 	static const struct fence_ops fence_ops = { node_on_looked, node_on_fenced,
 						    node_on_fencer_lost, node_attributes_restore, node_on_uncovered };
 	bool unsafe = strcmp(conf_get(conf, CONF_fencing), "unsafe-none") == 0;
-	struct node *node = calloc(1, sizeof(*node));
+	struct node *node = record_alloc(1, sizeof(*node));
 
-	if (node == NULL) {
-		return -ENOMEM;
-	}
 	node->loop = loop;
 	node->conf = conf;
 	node->ended = ended;

@@ -391,8 +391,7 @@ static int adm_switch_check(const struct node *node, const struct cluster_node *
 		error = -VX_E_BUSY;
 		why = "it is leaving the cluster";
 	}
-	snprintf(reason, VX_REASON_MAX, "%s", why);
-	return error;
+	return vx_fail(reason, error, "%s", why);
 }
 
 static bool adm_switch_is_awaited(const struct node *node)

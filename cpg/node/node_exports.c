@@ -3,7 +3,6 @@
  * Tells the other nodes which disks this one exports, and tells the local clients which nodes are
  * in the ring and what they export (R30). A cluster without exported disks sends none of this.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/log.h"

@@ -241,8 +241,7 @@ static int node_start_clean_iod(struct node *node, char *reason)
 		log_notice("vxiod still has volumes of an earlier membership: they are removed");
 		node_work_start(node, &node_ask_abort, 0, NULL);
 	}
-	snprintf(reason, VX_REASON_MAX, "vxiod ends its earlier volumes");
-	return -VX_E_BUSY;
+	return vx_fail(reason, -VX_E_BUSY, "vxiod ends its earlier volumes");
 }
 
 /* What must be there before the group is joined (R16), and is not yet: vxiod, clean, and vxconfigd.
@@ -252,8 +251,7 @@ static int node_start_lacks(struct node *node, char *reason)
 	int rc;
 
 	if (node->client[NODE_IOD] == NULL) {
-		snprintf(reason, VX_REASON_MAX, "vxiod is not running, or not connected (its log says why)");
-		return -VX_E_NODAEMON;
+		return vx_fail(reason, -VX_E_NODAEMON, "vxiod is not running, or not connected (its log says why)");
 	}
 	rc = node_start_clean_iod(node, reason);
 	if (rc != 0) {
@@ -261,9 +259,8 @@ static int node_start_lacks(struct node *node, char *reason)
 	}
 	if (node->client[NODE_CONFIGD] == NULL) {
 		node_configd_spawn(node);
-		snprintf(reason, VX_REASON_MAX, "vxconfigd is not enabled%.400s",
+		return vx_fail(reason, -VX_E_NODAEMON, "vxconfigd is not enabled%.400s",
 			 node->configd_trouble);
-		return -VX_E_NODAEMON;
 	}
 	return 0;
 }

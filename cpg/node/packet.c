@@ -24,11 +24,8 @@ uint8_t *packet_encode(const Vx__Cpg *msg, size_t *out_length)
 		return NULL;
 	}
 
-	uint8_t *data = malloc(PACKET_HEAD + length);
+	uint8_t *data = record_alloc(1, PACKET_HEAD + length);
 
-	if (data == NULL) {
-		abort();
-	}
 	vx__cpg__pack(msg, data + PACKET_HEAD);
 
 	struct cursor cursor = cursor_write(data, PACKET_HEAD);
@@ -402,11 +399,8 @@ uint8_t *packet_from_view(const struct view_packet *packet, uint64_t serial, siz
 Vx__View *packet_view_make(const struct view *view, const struct packet_names *names, uint32_t self,
 			   const char *cluster)
 {
-	struct packet_parts *parts = calloc(1, sizeof(*parts));
+	struct packet_parts *parts = record_alloc(1, sizeof(*parts));
 
-	if (parts == NULL) {
-		abort();
-	}
 	view_to(view, parts);
 	for (size_t i = 0; i < view->member_count; i++) {
 		uint32_t nodeid = view->member[i].nodeid;

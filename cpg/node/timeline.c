@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/proto.h"
+
 static struct timeline_entry *timeline_now(struct timeline *line)
 {
 	struct timeline_entry *entry;
@@ -150,12 +152,8 @@ static Vx__Reconf *timeline_report(const struct timeline *line, const struct tim
 			  : entry->resumed_us != 0 ? entry->resumed_us
 						   : now_us;
 	uint64_t others_ms;
-	Vx__Reconf *reconf = malloc(sizeof(*reconf));
+	Vx__Reconf *reconf = PROTO_NEW(vx__reconf, Vx__Reconf);
 
-	if (reconf == NULL) {
-		abort();
-	}
-	vx__reconf__init(reconf);
 	reconf->epoch = entry->epoch;
 	reconf->cause = (char *)(uintptr_t)entry->cause;
 	reconf->wall_ms = entry->wall_ms;
@@ -168,12 +166,8 @@ static Vx__Reconf *timeline_report(const struct timeline *line, const struct tim
 	reconf->own_ms = reconf->freeze_ms > others_ms ? reconf->freeze_ms - others_ms : 0;
 	reconf->step = calloc(STEP_COUNT, sizeof(reconf->step[0]));
 	for (int step = STEP_STOP; step < STEP_COUNT && reconf->step != NULL; step++) {
-		Vx__StepTime *time = malloc(sizeof(*time));
+		Vx__StepTime *time = PROTO_NEW(vx__step_time, Vx__StepTime);
 
-		if (time == NULL) {
-			abort();
-		}
-		vx__step_time__init(time);
 		time->step = (Vx__Step)step;
 		time->us = timeline_step_us(entry, (enum step)step, now_us);
 		time->ms = time->us / 1000;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The simulator of the data path: is each mutation of DATA_MUTANTS (base/mutant.h) noticed? Seed after seed runs with it
+ * The simulator of the data path: is each mutation of DATA_MUTANTS (tests/sim/mutants.h) noticed? Seed after seed runs with it
  * until a promise is broken; the same seed without it must keep all promises.
  */
 #include <stdio.h>
 #include <string.h>
 
-#include "base/mutant.h"
+#include "tests/sim/mutants.h"
 #include "tests/datasim/dsim.h"
 #include "tests/sim/runner.h"
 

@@ -187,7 +187,7 @@ static int usage(FILE *out)
 	      "  --counts FILE     add the counts to a file that several simulators share\n"
 	      "  --favour PATTERN  draw the actions that match this shell pattern more often\n"
 	      "  --verbs           print the actions, also those derived from the verbs\n"
-	      "  --mutant NAME     drop a rule of base/mutant.h\n"
+	      "  --mutant NAME     drop a rule of tests/sim/mutants.h\n"
 	      "  --mutants         fail if the script of such a rule does not notice that\n"
 	      "  --fail-at NAME    fail when a run uses this exemption of exemptions.def\n"
 	      "  --faults KIND,... \"all\", \"none\", or some of these kinds:\n",

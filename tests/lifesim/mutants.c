@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The mutations of base/mutant.h that this simulator must notice. */
+/* The mutations of tests/sim/mutants.h that this simulator must notice. */
 #include "tests/lifesim/mutants.h"
 
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/mutant.h"
+#include "tests/sim/mutants.h"
 #include "tests/lifesim/run.h"
 
 #define SCRIPTS "tests/lifesim/scripts/mutations"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The mutations of base/mutant.h that this simulator must notice. */
+/* The mutations of tests/sim/mutants.h that this simulator must notice. */
 #ifndef VX_TESTS_LIFESIM_MUTANTS_H
 #define VX_TESTS_LIFESIM_MUTANTS_H
 

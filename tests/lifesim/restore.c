@@ -164,7 +164,8 @@ void restore_accept_new_space(struct host *host)
 	for (size_t i = 0; i < model.count; i++) {
 		const struct model_volume *volume = model.volume[i];
 
-		if (volume->present && new_space_is_undecided(volume->records, volume->vol)) {
+		if (volume->present &&
+		    (volume_lacks(volume->records, volume->vol) & LACKS_DECISION) != 0) {
 			shell_run(host, "vxvol -g data init active %s", volume->vol->name);
 		}
 	}

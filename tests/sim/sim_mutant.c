@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The simulator: is each mutation of base/mutant.h noticed? Each one runs seed after seed until a
+ * The simulator: is each mutation of tests/sim/mutants.h noticed? Each one runs seed after seed until a
  * rule is broken; the same seed without the mutation must keep all rules.
  */
 #include <stdatomic.h>

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # test: tier=ci lab=none seconds=25 cpu=25 needs=mutants priority=idle rotate=no
 #
-# A simulator notices each mutation of base/mutant.h, unless that file says why none can.
+# A simulator notices each mutation of tests/sim/mutants.h, unless that file says why none can.
 #
 # The search for a seed begins where mutant-seeds.txt says. After a change of the simulated code it takes longer again,
 # until "test-mutants.sh --record" has rewritten that file. "--simulator NAME" prints the simulator of a mutation.
@@ -14,7 +14,7 @@ found='' status=0
 
 # Prints a line for each mutation: its name, its simulator, and NULL or the reason why no simulator can notice it.
 mutations() {
-	cc -E -P -I. -include base/mutant.h - <<-'SOURCE' | sed -n 's/^LIST @//p' | tr @ '\n' | sed 's/" *"//g; s/"//g'
+	cc -E -P -I. -include tests/sim/mutants.h - <<-'SOURCE' | sed -n 's/^LIST @//p' | tr @ '\n' | sed 's/" *"//g; s/"//g'
 		#define CORE_ROW(name, where, what, why) @name vxsim-mutants why
 		#define DATA_ROW(name, what) @name vxdatasim NULL
 		#define LIFE_ROW(name, what) @name vxlifesim NULL

@@ -18,7 +18,7 @@
 #include <unistd.h>
 
 #include "base/errors.h"
-#include "base/log.h"
+#include "base/proto.h"
 
 #define RELEASE_WAIT_MS 1000
 #define CLAIM_WAIT_MS 3000
@@ -70,16 +70,6 @@ struct disk_claims {
 
 static void claims_advance(struct disk_claims *claims);
 
-static void *claims_alloc(size_t size)
-{
-	void *memory = calloc(1, size);
-
-	if (memory == NULL) {
-		log_bug("out of memory");
-	}
-	return memory;
-}
-
 /* ---- devices ---- */
 
 static void device_close(struct worker_job *job)
@@ -125,7 +115,7 @@ static struct claim_device *device_find(const struct disk_claims *claims, dev_t 
 static void device_add(struct disk_claims *claims, dev_t number, int fd)
 {
 	struct claim_device *removed = device_find(claims, number);
-	struct claim_device *device = claims_alloc(sizeof(*device));
+	struct claim_device *device = record_alloc(1, sizeof(*device));
 
 	if (removed != NULL) {
 		device_release(removed);
@@ -214,7 +204,7 @@ static void path_list(struct disk_claims *claims, const char *name)
 			return;
 		}
 	}
-	path = claims_alloc(sizeof(*path) + size);
+	path = record_alloc(1, sizeof(*path) + size);
 	path->claims = claims;
 	path->listed = true;
 	memcpy(path->name, name, size);
@@ -233,7 +223,7 @@ static int path_error(const struct claim_path *path)
 
 static void waiters_add(struct claim_waiters *waiters, struct gather *gather)
 {
-	struct claim_waiter *waiter = claims_alloc(sizeof(*waiter));
+	struct claim_waiter *waiter = record_alloc(1, sizeof(*waiter));
 
 	waiter->gather = gather;
 	gather_add(gather);
@@ -367,7 +357,7 @@ static void claims_advance(struct disk_claims *claims)
 
 struct disk_claims *disk_claims_create(struct loop *loop, struct worker *worker)
 {
-	struct disk_claims *claims = claims_alloc(sizeof(*claims));
+	struct disk_claims *claims = record_alloc(1, sizeof(*claims));
 
 	claims->loop = loop;
 	claims->worker = worker;

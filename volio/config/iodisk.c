@@ -21,6 +21,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/device/sysfs.h"
+#include "base/proto.h"
 #include "volio/os/io_lock.h"
 #include "volio/os/mounts.h"
 
@@ -35,6 +36,7 @@ static int iodisk_probe_device(struct iodisk *disk, dev_t device)
 	}
 	disk->block = block;
 	(void)ioctl(disk->fd, BLKPBSZGET, &disk->physical_block);
+	disk->is_in_array = true;
 	if (sysfs_block_dir(device, dir) == 0) {
 		disk->discard = sysfs_punches_holes(dir) ? IODISK_DISCARD_UNTESTED : IODISK_DISCARD_NEVER;
 		disk->writes_through = !sysfs_has_write_cache(dir);
@@ -70,13 +72,10 @@ static void iodisk_set_absent(struct iodisk *disk)
 
 int iodisk_open(const char *diskid, const char *path, struct iodisk **out_disk, char *out_reason)
 {
-	struct iodisk *disk = calloc(1, sizeof(*disk));
+	struct iodisk *disk = record_alloc(1, sizeof(*disk));
 	struct stat status;
 	int rc;
 
-	if (disk == NULL) {
-		return -ENOMEM;
-	}
 	snprintf(disk->diskid, sizeof(disk->diskid), "%s", diskid);
 	if (path == NULL) {
 		iodisk_set_absent(disk);

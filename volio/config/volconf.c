@@ -16,6 +16,7 @@
 #include "base/format/map_size.h"
 #include "base/model/new_space.h"
 #include "base/mutant.h"
+#include "base/proto.h"
 
 struct volconf_build {
 	const struct volconf_index *index;
@@ -584,11 +585,8 @@ static int volconf_fill(struct volconf_build *build)
 int volconf_make(const struct volconf_index *index, const Vx__Vol *vol, volconf_disk_fn *find,
 		 void *ctx, struct volconf **out_conf, char *out_reason)
 {
-	struct volconf *conf = calloc(1, sizeof(*conf));
+	struct volconf *conf = record_alloc(1, sizeof(*conf));
 
-	if (conf == NULL) {
-		return -ENOMEM;
-	}
 	conf->plex = calloc(VX_PLEXES_MAX, sizeof(*conf->plex));
 	conf->log = calloc(VX_PLEXES_MAX, sizeof(*conf->log));
 	snprintf(conf->group, sizeof(conf->group), "%s", index->config->dg->name);

@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#include "base/log.h"
+#include "base/proto.h"
 
 static int volconf_key_compare(const void *a, const void *b)
 {
@@ -41,12 +41,9 @@ static const struct volconf_key *volconf_key_next(const struct volconf_key *key,
 
 void volconf_index_make(const Vx__Config *config, struct volconf_index *out_index)
 {
-	struct volconf_key *key = calloc(config->n_vol + config->n_dm + config->n_plex + config->n_sd + 1,
+	struct volconf_key *key = record_alloc(config->n_vol + config->n_dm + config->n_plex + config->n_sd + 1,
 					 sizeof(*key));
 
-	if (key == NULL) {
-		log_bug("out of memory");
-	}
 	*out_index = (struct volconf_index){ .config = config, .key = key };
 	out_index->vol = key;
 	for (size_t i = 0; i < config->n_vol; i++) {

@@ -427,10 +427,7 @@ static struct lease *lease_add(struct disk_leases *all, const char *diskid)
 	snprintf(lease->diskid, sizeof(lease->diskid), "%s", diskid);
 	memcpy(lease->io.diskid, lease->diskid, sizeof(lease->diskid));
 	lease->io.lease = lease;
-	lease->io.blocks = aligned_alloc(VX_BLOCK, (size_t)LEASE_BLOCKS * VX_BLOCK);
-	if (lease->io.blocks == NULL) {
-		log_bug("out of memory");
-	}
+	lease->io.blocks = block_alloc((size_t)LEASE_BLOCKS * VX_BLOCK);
 	LIST_INSERT_HEAD(&all->leases, lease, entry);
 	return lease;
 }

@@ -58,11 +58,8 @@ static void control_report(struct gather *gather)
 
 static void control_query(struct iod *iod, uint64_t asker, const Vx__Ipc *request)
 {
-	struct control_report *ask = calloc(1, sizeof(*ask));
+	struct control_report *ask = record_alloc(1, sizeof(*ask));
 
-	if (ask == NULL) {
-		log_bug("out of memory");
-	}
 	ask->iod = iod;
 	ask->asker = asker;
 	ask->cookie = request->cookie;
@@ -130,11 +127,8 @@ static void control_devices_checked(struct gather *gather)
 static struct control_devices *control_devices_begin(struct iod *iod, uint64_t asker,
 						     const Vx__Ipc *request)
 {
-	struct control_devices *devices = calloc(1, sizeof(*devices));
+	struct control_devices *devices = record_alloc(1, sizeof(*devices));
 
-	if (devices == NULL) {
-		log_bug("out of memory");
-	}
 	devices->iod = iod;
 	devices->asker = asker;
 	devices->cookie = request->cookie;
@@ -174,7 +168,7 @@ static void control_on_diff(void *ctx, int error, const uint64_t *bits)
 	diff.bits.data = error == 0 ? bits_bytes(bits, ask->count) : NULL;
 	diff.bits.len = diff.bits.data != NULL ? (ask->count + 7) / 8 : 0;
 	msg.cookie = ask->cookie;
-	msg.error = error ?: diff.bits.data == NULL ? -ENOMEM : 0;
+	msg.error = error;
 	msg.body_case = VX__IPC__BODY_IOD_DIFF;
 	msg.iod_diff = &diff;
 	control_send(ask->iod->control, ask->asker, &msg);
@@ -324,10 +318,7 @@ void control_dispatch(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 		control_serve(iod, asker, msg);
 		return;
 	}
-	request = calloc(1, sizeof(*request));
-	if (request == NULL) {
-		log_bug("out of memory");
-	}
+	request = record_alloc(1, sizeof(*request));
 	request->asker = asker;
 	request->msg = proto_clone(msg);
 	STAILQ_INSERT_TAIL(&iod->dispatch->deferred, request, entry);

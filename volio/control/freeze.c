@@ -258,13 +258,10 @@ static void freeze_add_volume(struct freeze *freeze, const struct volume *volume
 void freeze_request(struct iod *iod, uint64_t client_id, const Vx__Ipc *msg)
 {
 	const Vx__IodSuspend *request = msg->iod_suspend;
-	struct freeze *freeze = calloc(1, sizeof(*freeze));
-	struct freezer *freezer = calloc(request->n_split_rid, sizeof(*freezer));
-	struct user *user = calloc(request->n_split_rid, sizeof(*user));
+	struct freeze *freeze = record_alloc(1, sizeof(*freeze));
+	struct freezer *freezer = record_alloc(request->n_split_rid, sizeof(*freezer));
+	struct user *user = record_alloc(request->n_split_rid, sizeof(*user));
 
-	if (freeze == NULL || freezer == NULL || user == NULL) {
-		log_bug("out of memory");
-	}
 	*freeze = (struct freeze){ .job = { .run = freeze_find_users, .done = freeze_on_users },
 				   .iod = iod,
 				   .request = proto_clone(request),

@@ -281,9 +281,6 @@ static void format_recover(struct format *format, const struct volume *volume, u
 		     volume->conf->logs == 0 && volume->conf->length < format->conf->length;
 
 	format->recover = bits_new(regions);
-	if (format->recover == NULL) {
-		log_bug("out of memory");
-	}
 	if (grows && !format->dirty) { /* V245 */
 		reshape_map(volume->conf, volume->map, format->conf, format->recover);
 	} else if (format->dirty || (volume != NULL && !known && !equal)) {

@@ -10,6 +10,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/proto.h"
 #include "volio/link/control.h"
 #include "volio/volume/volume.h"
 
@@ -66,11 +67,8 @@ static void hold_on_opened(struct opening *opening, int error, const char *reaso
 
 static void hold_begin(struct volume *volume, uint64_t client_id, uint64_t cookie)
 {
-	struct pending_hold *pending = calloc(1, sizeof(*pending));
+	struct pending_hold *pending = record_alloc(1, sizeof(*pending));
 
-	if (pending == NULL) {
-		log_bug("out of memory");
-	}
 	pending->volume = volume;
 	pending->client_id = client_id;
 	pending->cookie = cookie;

@@ -22,6 +22,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/mutant.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
 #include "volio/control/context.h"
@@ -54,11 +55,8 @@ static void step_done(struct cluster *cluster, int error, const char *reason)
 static struct step_parts *step_parts_begin(struct cluster *cluster,
 					   void (*done)(struct gather *gather))
 {
-	struct step_parts *parts = calloc(1, sizeof(*parts));
+	struct step_parts *parts = record_alloc(1, sizeof(*parts));
 
-	if (parts == NULL) {
-		log_bug("out of memory");
-	}
 	parts->cluster = cluster;
 	parts->serial = cluster->serial;
 	parts->step = cluster->step;
@@ -314,7 +312,7 @@ static void resume_volume(struct cluster *cluster, struct volume *volume, void *
 		volume->maps_ready = false; /* its own map was folded, too: what memory calls marked is not on disk any more */
 	}
 	if (volume_awaits_maps(volume) || stale_is_in_log(&volume->stale) ||
-	    (volume->conf->regions > 0 && ((folded && !MUTANT(V18_READ)) || cluster_is_joiner(view, view->self))) ||
+	    (volume->conf->regions > 0 && ((folded && !MUTANT(V18_READ)) || cview_is_joiner(view, view->self))) ||
 	    ((has_bits || volume->log_lost) && volume->conf->logs > 0)) {
 		volume_read_maps(volume, resume_is_full(view, volume), ctx);
 	}

@@ -112,10 +112,7 @@ static struct iod_group *load_group(struct load *load, const Vx__Dg *dg)
 	struct iod_group *group = iod_group(load->op.iod, dg->dgid);
 
 	if (group == NULL) {
-		group = calloc(1, sizeof(*group));
-		if (group == NULL) {
-			log_bug("out of memory");
-		}
+		group = record_alloc(1, sizeof(*group));
 		group->iod = load->op.iod;
 		group->shared = dg->shared;
 		snprintf(group->dgid, sizeof(group->dgid), "%s", dg->dgid);
@@ -332,10 +329,7 @@ static void load_compare(struct gather *gather)
 	if (!load_goes_on(load)) {
 		return;
 	}
-	load->entry = calloc(count > 0 ? count : 1, sizeof(*load->entry));
-	if (load->entry == NULL) {
-		log_bug("out of memory");
-	}
+	load->entry = record_alloc(count, sizeof(*load->entry));
 	load_match(load);
 	for (size_t i = 0; i < config->n_vol && rc == 0; i++) {
 		rc = load_compare_volume(load, &load->entry[i], config->vol[i], reason);
@@ -421,9 +415,6 @@ static void load_change(struct load *load, struct load_entry *entry)
 		bits_put(volume->map, entry->conf->regions - 1, true); /* RESUME reads it too */
 	} else if (reshape && volume->map != NULL) {
 		map = bits_new(entry->conf->regions);
-		if (map == NULL) {
-			log_bug("out of memory");
-		}
 		reshape_map(volume->conf, volume->map, entry->conf, map);
 	} else if (entry->conf->logs > 0 && volume->conf->logs == 0) {
 		volume->maps_ready = false; /* it has a log now: read like a new one */

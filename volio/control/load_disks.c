@@ -8,6 +8,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/proto.h"
 #include "volio/control/disk_leases.h"
 #include "volio/net/network.h"
 
@@ -159,10 +160,7 @@ void load_open_disks(struct load *load)
 
 	volconf_index_make(config, &load->index);
 	load->index.site = load->group != NULL ? load->group->site : NULL;
-	load->disk = calloc(config->n_dm + 1, sizeof(*load->disk));
-	if (load->disk == NULL) {
-		log_bug("out of memory");
-	}
+	load->disk = record_alloc(config->n_dm + 1, sizeof(*load->disk));
 	for (size_t i = 0; i < config->n_vol; i++) {
 		volconf_need_disks(&load->index, config->vol[i], load_disk_need, load);
 	}

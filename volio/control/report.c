@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/errors.h"
-#include "base/log.h"
 #include "base/proto.h"
 #include "volio/instant/instant.h"
 #include "volio/link/cluster.h"
@@ -17,35 +16,12 @@
 
 #define REPORT_STALE_MS 10000 /* a resync whose owner has not told anything for that long */
 
-/* Reports are made of memory from malloc, as unpacked messages are, so that one call frees them. */
-static void *report_alloc(size_t size)
-{
-	void *memory = calloc(1, size);
-
-	if (memory == NULL) {
-		log_bug("out of memory");
-	}
-	return memory;
-}
-
 static char *report_text(const char *text)
 {
 	size_t size = strlen(text) + 1;
 
-	return memcpy(report_alloc(size), text, size);
+	return memcpy(record_alloc(1, size), text, size);
 }
-
-/* Appends an element to a repeated field. */
-#define REPORT_ADD(report, field, element) \
-	do { \
-		void *grown_ = \
-			reallocarray((report)->field, (report)->n_##field + 1, sizeof(void *)); \
-		if (grown_ == NULL) { \
-			log_bug("out of memory"); \
-		} \
-		(report)->field = grown_; \
-		(report)->field[(report)->n_##field++] = (element); \
-	} while (0)
 
 /* Its path unless it could not be made; trouble: of the first that could not. */
 static void report_device(const struct volume *volume, enum front_id id, char **out_path,
@@ -90,19 +66,18 @@ static void report_coverage(Vx__VolInfo *info, const struct volume *volume)
 
 			loss->plex_rid = entry->plex_rid;
 			loss->age_ms = now_ms - entry->time_ms;
-			REPORT_ADD(info, loss, loss);
+			PROTO_ADD(info->loss, info->n_loss, loss);
 		}
 	}
 }
 
 static void report_volume(Vx__IodReport *report, const struct volume *volume)
 {
-	Vx__VolInfo *info = report_alloc(sizeof(*info));
+	Vx__VolInfo *info = PROTO_NEW(vx__vol_info, Vx__VolInfo);
 	const struct iod *iod = volume->group->iod;
 	const char *trouble = "";
 	char where[PATH_MAX];
 
-	vx__vol_info__init(info);
 	info->group = report_text(volume->conf->group);
 	info->name = report_text(volume->conf->name);
 	info->dgid = report_text(volume->group->dgid);
@@ -142,14 +117,13 @@ static void report_volume(Vx__IodReport *report, const struct volume *volume)
 						   sizeof(where));
 		info->nbd = report_text(where);
 	}
-	REPORT_ADD(report, vol, info);
+	PROTO_ADD(report->vol, report->n_vol, info);
 }
 
 static Vx__Task *report_task(const Vx__Task *task)
 {
-	Vx__Task *copy = report_alloc(sizeof(*copy));
+	Vx__Task *copy = PROTO_NEW(vx__task, Vx__Task);
 
-	vx__task__init(copy);
 	copy->id = task->id;
 	copy->type = report_text(task->type);
 	copy->state = report_text(task->state);
@@ -188,7 +162,7 @@ static void report_running_task(Vx__IodReport *report, const struct volume *volu
 	task->left_ms = rate_left_ms(task->rate, (task->total - task->done) * conf->region_bytes);
 	sync_waits_for(volume, text, sizeof(text));
 	task->waits_for = report_text(text);
-	REPORT_ADD(report, task, task);
+	PROTO_ADD(report->task, report->n_task, task);
 }
 
 static void report_finished(Vx__IodReport *report, const struct iod *iod)
@@ -198,7 +172,7 @@ static void report_finished(Vx__IodReport *report, const struct iod *iod)
 								       VX_TASKS_FINISHED;
 
 	for (uint64_t i = history->finished_count - count; i < history->finished_count; i++) {
-		REPORT_ADD(report, finished, report_task(history->finished[i % VX_TASKS_FINISHED]));
+		PROTO_ADD(report->finished, report->n_finished, report_task(history->finished[i % VX_TASKS_FINISHED]));
 	}
 }
 
@@ -260,18 +234,17 @@ static void report_count(Vx__ObjStat *stat, struct io_counters *from, const Vx__
 static Vx__ObjStat *report_stat(Vx__IodReport *report, const char *type, const char *group,
 				const char *name)
 {
-	Vx__ObjStat *stat = report_alloc(sizeof(*stat));
+	Vx__ObjStat *stat = PROTO_NEW(vx__obj_stat, Vx__ObjStat);
 
-	vx__obj_stat__init(stat);
 	stat->type = report_text(type);
 	stat->group = report_text(group);
 	stat->name = report_text(name);
-	stat->counters = report_alloc(sizeof(*stat->counters));
+	stat->counters = record_alloc(1, sizeof(*stat->counters));
 	vx__counters__init(stat->counters);
 	stat->counters->n_read_took = stat->counters->n_write_took = VX_TOOK_CLASSES;
-	stat->counters->read_took = report_alloc(VX_TOOK_CLASSES * sizeof(uint64_t));
-	stat->counters->write_took = report_alloc(VX_TOOK_CLASSES * sizeof(uint64_t));
-	REPORT_ADD(report, stat, stat);
+	stat->counters->read_took = record_alloc(1, VX_TOOK_CLASSES * sizeof(uint64_t));
+	stat->counters->write_took = record_alloc(1, VX_TOOK_CLASSES * sizeof(uint64_t));
+	PROTO_ADD(report->stat, report->n_stat, stat);
 	return stat;
 }
 
@@ -328,15 +301,14 @@ static void report_stats(Vx__IodReport *report, struct volume *volume, const Vx_
 static Vx__OpenBy *report_open(Vx__IodReport *report, const struct volume *volume,
 			       const char *command, const char *how)
 {
-	Vx__OpenBy *by = report_alloc(sizeof(*by));
+	Vx__OpenBy *by = PROTO_NEW(vx__open_by, Vx__OpenBy);
 
-	vx__open_by__init(by);
 	by->command = report_text(command);
 	by->how = report_text(how);
 	by->volume = report_text(volume->conf->name);
 	by->group = report_text(volume->conf->group);
 	by->count = 1;
-	REPORT_ADD(report, open, by);
+	PROTO_ADD(report->open, report->n_open, by);
 	return by;
 }
 
@@ -394,7 +366,7 @@ static void report_verified(Vx__IodReport *report, const struct iod *iod, uint64
 			Vx__Task *copy = report_task(task);
 
 			copy->verified = proto_clone(task->verified);
-			REPORT_ADD(report, finished, copy);
+			PROTO_ADD(report->finished, report->n_finished, copy);
 			return;
 		}
 	}
@@ -402,11 +374,10 @@ static void report_verified(Vx__IodReport *report, const struct iod *iod, uint64
 
 Vx__IodReport *report_make(struct iod *iod, const Vx__IodQuery *query)
 {
-	Vx__IodReport *report = report_alloc(sizeof(*report));
+	Vx__IodReport *report = PROTO_NEW(vx__iod_report, Vx__IodReport);
 	struct iod_group *group;
 	struct iodisk *disk;
 
-	vx__iod_report__init(report);
 	if (query->verified != 0) {
 		report_verified(report, iod, query->verified);
 		return report;

@@ -108,11 +108,10 @@ static int suspension_check_settled(const struct suspension *suspension, char *o
 		volume = volume != NULL ? volume : iod_volume_leaving(suspension->iod, asked->dgid, rid);
 		if (volume != NULL && ((volume_is_leaving(volume) && volume->vio->shown_in_flight > 0) ||
 				       volume_is_overdue(volume))) {
-			snprintf(out_reason, VX_REASON_MAX,
+			return vx_fail(out_reason, -VX_E_BUSY,
 				 "volume %s: a disk has not answered yet, and may still be written: restore its "
 				 "path, or fence the node",
 				 volume->conf->name);
-			return -VX_E_BUSY;
 		}
 	}
 	return 0;
@@ -340,7 +339,7 @@ static void suspension_on_timer(void *ctx)
 void suspend_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 {
 	const Vx__IodSuspend *request = msg->iod_suspend;
-	struct suspension *suspension = calloc(1, sizeof(*suspension));
+	struct suspension *suspension = record_alloc(1, sizeof(*suspension));
 	uint32_t timeout_ms = request->timeout_ms != 0 ? request->timeout_ms : VX_DRAIN_MS;
 
 	if (request->txid.len > ID_BYTES || request->n_vol_rid > VX_VOLUMES_MAX ||
@@ -358,9 +357,6 @@ void suspend_request(struct iod *iod, uint64_t asker, const Vx__Ipc *msg)
 			       "transaction id or list of volumes too long");
 		free(suspension);
 		return;
-	}
-	if (suspension == NULL) {
-		log_bug("out of memory");
 	}
 	suspension->iod = iod;
 	suspension->asker = asker;

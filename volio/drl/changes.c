@@ -3,7 +3,6 @@
 #include "volio/drl/changes.h"
 
 #include <assert.h>
-#include <errno.h>
 #include <string.h>
 
 #include "base/format/drl_size.h"
@@ -19,11 +18,10 @@ size_t changes_words(const struct changes *changes)
 	return bits_words(changes_bits(changes));
 }
 
-int changes_init(struct changes *changes, uint32_t regions)
+void changes_init(struct changes *changes, uint32_t regions)
 {
 	*changes = (struct changes){ .regions = regions, .unit = drl_changes_unit(regions) };
 	changes->map = bits_new(changes_bits(changes) + 1);
-	return changes->map != NULL ? 0 : -ENOMEM;
 }
 
 void changes_free(struct changes *changes)

@@ -20,8 +20,8 @@ struct changes {
 	bool lists_unsaved;
 };
 
-/* No generation. 0 or -ENOMEM. */
-int changes_init(struct changes *changes, uint32_t regions);
+/* No generation. */
+void changes_init(struct changes *changes, uint32_t regions);
 void changes_free(struct changes *changes);
 /* If it is another generation: it begins with what is marked now, which may be NULL. */
 void changes_follow(struct changes *changes, uint64_t since, const uint64_t *marked);

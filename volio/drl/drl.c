@@ -38,13 +38,12 @@ int drl_init(struct drl *drl, uint32_t volume_regions, uint32_t shift, uint32_t 
 	drl->used = calloc(regions, sizeof(*drl->used));
 	drl->stuck = bits_new(regions);
 	drl->bits = bits_new(regions);
-	failed = changes_init(&drl->changes, volume_regions) != 0;
+	changes_init(&drl->changes, volume_regions);
 	for (size_t i = 0; i < sizeof(list) / sizeof(list[0]); i++) {
 		list[i]->region = calloc(regions, sizeof(uint32_t));
 		failed = failed || list[i]->region == NULL;
 	}
-	if (failed || drl->state == NULL || drl->in_flight == NULL || drl->used == NULL ||
-	    drl->stuck == NULL || drl->bits == NULL) {
+	if (failed || drl->state == NULL || drl->in_flight == NULL || drl->used == NULL) {
 		drl_free(drl);
 		return -ENOMEM;
 	}

@@ -43,12 +43,10 @@ struct drl_block_id drl_disk_id(const struct volconf *conf, enum drl_kind kind, 
 	};
 }
 
-static int drl_disk_changes_init(struct changes *changes, const struct volconf *conf)
+static void drl_disk_changes_init(struct changes *changes, const struct volconf *conf)
 {
-	int rc = changes_init(changes, conf->regions);
-
+	changes_init(changes, conf->regions);
 	changes->lists_unsaved = conf->maps.id != 0;
-	return rc;
 }
 
 uint32_t drl_disk_give_up(struct drl_disk *log)
@@ -136,8 +134,8 @@ static void drl_disk_make_heads(struct drl_disk *log, uint32_t slots, struct drl
 	for (uint32_t plex = 0; plex < conf->logs; plex++) {
 		const size_t length = layout_map(&conf->log[plex].layout, 0, MIN(drl_block_offset(&last) + VX_BLOCK, HEAD_BYTES)).length;
 
-		heads->data[plex] = aligned_alloc(VX_BLOCK, length);
-		heads->length[plex] = heads->data[plex] != NULL ? length : 0;
+		heads->data[plex] = block_alloc(length);
+		heads->length[plex] = length;
 	}
 	log->heads = heads;
 }
@@ -210,12 +208,11 @@ static void drl_disk_refuse_corrupt(struct drl_disk *log, const struct drl_disk 
 static void drl_disk_read_block(struct drl_disk *log, const struct drl_block_id *id, struct drl_content *content)
 {
 	struct changes *changes = content->changes;
-	uint8_t *block = aligned_alloc(VX_BLOCK, VX_BLOCK),
-		*best = aligned_alloc(VX_BLOCK, VX_BLOCK);
+	uint8_t *block = block_alloc(VX_BLOCK), *best = block_alloc(VX_BLOCK);
 	uint64_t sequence, best_sequence = 0;
 	bool found = false, newer = false, uneven = false;
 
-	for (int i = 0; i < DRL_READ_TRIES && !found && block != NULL && best != NULL; i++) {
+	for (int i = 0; i < DRL_READ_TRIES && !found; i++) {
 		for (uint32_t plex = 0; plex < log->conf->logs; plex++) {
 			int rc = drl_disk_io(log, plex, id, block, false)
 					 ? drl_block_decode(block, id, &sequence, NULL)
@@ -340,12 +337,13 @@ static void drl_disk_read_all_changes(struct drl_disk *log, struct changes *chan
 	}
 }
 
-/* Without a generation, or memory, nobody knows: all. */
+/* Without a generation nobody knows: all. */
 void drl_disk_read_lacking(struct drl_disk *log, uint64_t *map)
 {
 	struct changes changes;
 
-	if (drl_disk_changes_init(&changes, log->conf) != 0 || log->conf->since == 0) {
+	drl_disk_changes_init(&changes, log->conf);
+	if (log->conf->since == 0) {
 		bits_put_all(map, log->conf->regions, true);
 	} else {
 		changes.since = log->conf->since;
@@ -359,10 +357,10 @@ void drl_disk_read_lacking(struct drl_disk *log, uint64_t *map)
 static void drl_disk_write_named(struct drl_disk *log, enum drl_kind kind, uint32_t slot, const uint64_t *map,
 				 const struct changes *changes, uint64_t sequence, uint64_t fine_hash)
 {
-	uint8_t *block = aligned_alloc(VX_BLOCK, VX_BLOCK);
+	uint8_t *block = block_alloc(VX_BLOCK);
 	uint32_t blocks = kind == DRL_KIND_HEADER ? 1 : drl_map_blocks(log->conf->regions);
 
-	for (uint32_t i = 0; i < blocks && block != NULL; i++) {
+	for (uint32_t i = 0; i < blocks; i++) {
 		struct drl_block_id id = drl_disk_id(log->conf, kind, slot, i);
 
 		drl_block_encode(block, &id, sequence, map, changes);
@@ -374,9 +372,6 @@ static void drl_disk_write_named(struct drl_disk *log, enum drl_kind kind, uint3
 				(void)drl_disk_io(log, plex, &id, block, true);
 			}
 		}
-	}
-	if (block == NULL) {
-		log->failed = DRL_ALL_SLOTS;
 	}
 	free(block);
 }
@@ -397,10 +392,7 @@ static void drl_disk_replace_map(struct drl_disk *log, struct drl_disk *from, en
 	struct changes changes;
 	uint64_t before = 0;
 
-	if (drl_disk_changes_init(&changes, log->conf) != 0) {
-		log->failed = DRL_ALL_SLOTS;
-		return;
-	}
+	drl_disk_changes_init(&changes, log->conf);
 	changes.since = log->conf->since;
 	/* V116: new space needs recovery, and has not changed. */
 	if (!changes.lists_unsaved || kind != DRL_KIND_RECOVERY || (from == NULL && log->conf->maps.blank == 0)) {
@@ -459,9 +451,6 @@ int drl_disk_format(struct drl_disk *log, struct drl_disk *live, const uint64_t 
 {
 	uint64_t *map = bits_new(log->conf->regions), sequence = 0;
 
-	if (map == NULL) {
-		return -ENOMEM;
-	}
 	if (live == NULL && recover != NULL) { /* The logs of a stopped volume may have marks, which this covers. */
 		drl_disk_replace_map(log, NULL, DRL_KIND_RECOVERY, 0, recover, 1, 0);
 		(void)drl_disk_flush(log);
@@ -498,9 +487,9 @@ static int drl_disk_reshape_changes(struct drl_disk *before, const struct volcon
 				    struct changes *changes)
 {
 	uint64_t *was = bits_new(before->conf->regions), *map = bits_new(conf->regions);
-	int rc = was == NULL || map == NULL ? -ENOMEM : 0;
+	int rc = 0;
 
-	if (rc == 0 && changes->since != 0 && !LIFE_MUTANT(V33_UNSAVED)) {
+	if (changes->since != 0 && !LIFE_MUTANT(V33_UNSAVED)) {
 		drl_disk_read_lacking(before, was);
 		if (changes->lists_unsaved) {
 			reshape_bits(was, before->conf->regions, before->conf->region_bytes, conf, map);
@@ -539,13 +528,14 @@ static int drl_disk_reshape_all(struct drl_disk *log, struct drl_disk *before, u
 	const struct volconf *conf = log->conf;
 	struct changes changes, unchanged;
 	uint64_t most;
-	int rc = drl_disk_changes_init(&changes, conf) | changes_init(&unchanged, conf->regions);
 
-	if (rc == 0) {
-		changes_follow(&changes, conf->since, map);
-		changes_follow(&unchanged, conf->since, map);
-		rc = drl_disk_reshape_changes(before, conf, &changes);
-	}
+	drl_disk_changes_init(&changes, conf);
+	changes_init(&unchanged, conf->regions);
+	changes_follow(&changes, conf->since, map);
+	changes_follow(&unchanged, conf->since, map);
+
+	const int rc = drl_disk_reshape_changes(before, conf, &changes);
+
 	if (rc == 0) {
 		most = drl_disk_reshape_active(log, before, was, map, &unchanged);
 		*out_sequence = most > *out_sequence ? most : *out_sequence;
@@ -570,18 +560,16 @@ int drl_disk_reshape(struct drl_disk *log, const struct volconf *old)
 	uint64_t sequence = 0;
 	const bool rewrites_all = reshape_is_of_regions(old, log->conf);
 	struct drl_heads old_heads = { 0 }, heads = { .collects_writes = true };
-	int rc = was == NULL || map == NULL ? -ENOMEM : 0;
+	int rc = 0;
 
-	if (rc == 0 && rewrites_all && !LIFE_MUTANT(V33_HEAD)) {
+	if (rewrites_all && !LIFE_MUTANT(V33_HEAD)) {
 		drl_disk_read_heads(&before, DRL_ALL_SLOTS, &old_heads);
 		drl_disk_make_heads(log, DRL_ALL_SLOTS, &heads);
 	}
-	if (rc == 0) {
-		drl_disk_read_recovery(&before, was, &sequence);
-	}
-	if (rc == 0 && rewrites_all) {
+	drl_disk_read_recovery(&before, was, &sequence);
+	if (rewrites_all) {
 		rc = drl_disk_reshape_all(log, &before, was, map, &sequence);
-	} else if (rc == 0) {
+	} else {
 		reshape_map(old, was, log->conf, map);
 		drl_disk_replace_map(log, &before, DRL_KIND_RECOVERY, 0, map, sequence + 1, 0);
 	}
@@ -601,9 +589,7 @@ int drl_disk_reshape(struct drl_disk *log, const struct volconf *old)
 void drl_recovery_read(struct drl_disk *log, struct drl_recovery *out_recovery)
 {
 	out_recovery->map = record_alloc(bits_words(log->conf->regions), sizeof(uint64_t));
-	if (drl_disk_changes_init(&out_recovery->changes, log->conf) != 0) {
-		log_bug("out of memory");
-	}
+	drl_disk_changes_init(&out_recovery->changes, log->conf);
 	out_recovery->changes.since = log->conf->since;
 
 	struct drl_content content = { .map = out_recovery->map, .changes = &out_recovery->changes };
@@ -699,8 +685,9 @@ static int drl_disk_fold_unsaved(struct drl_disk *log, uint32_t slots, bool has_
 	uint64_t sequence[VX_NODES_MAX] = { 0 };
 	struct drl_recovery recovery, slot_map = { .map = record_alloc(bits_words(regions), sizeof(uint64_t)) };
 	uint64_t *parts = record_alloc(bits_words(regions << DRL_PART_SHIFT), sizeof(uint64_t));
-	int rc = drl_disk_changes_init(&slot_map.changes, log->conf);
+	int rc = 0;
 
+	drl_disk_changes_init(&slot_map.changes, log->conf);
 	drl_recovery_read(log, &recovery);
 	if (!has_header || LIFE_MUTANT(V40_CRASH)) {
 		bits_put_all(recovery.map, regions, true);
@@ -713,7 +700,7 @@ static int drl_disk_fold_unsaved(struct drl_disk *log, uint32_t slots, bool has_
 		fine_map_expand(&fine, recovery.map, regions, parts);
 	}
 	fine_map_free(&fine);
-	for (uint32_t left = slots; rc == 0 && left != 0; left &= left - 1) {
+	for (uint32_t left = slots; left != 0; left &= left - 1) {
 		uint32_t slot = (uint32_t)__builtin_ctz(left);
 		struct drl_content content = { .map = recovery.map, .parts = parts, .changes = &slot_map.changes };
 
@@ -727,7 +714,7 @@ static int drl_disk_fold_unsaved(struct drl_disk *log, uint32_t slots, bool has_
 		}
 	}
 	*out_regions = bits_count(recovery.map, regions);
-	if (rc == 0 && found != 0) {
+	if (found != 0) {
 		recovery.fine_hash = MUTANT(V180_FOLD) && recovery.fine_hash != 0 ? recovery.fine_hash : fine_disk_write(log, parts);
 		rc = MUTANT(V15_FOLD) ? 0 : drl_recovery_write(log, &recovery);
 		for (; rc == 0 && found != 0; found &= found - 1) {
@@ -748,30 +735,28 @@ static int drl_disk_fold_unsaved(struct drl_disk *log, uint32_t slots, bool has_
 
 static int drl_disk_merge(struct drl_disk *log, uint32_t slots, uint32_t *out_regions)
 {
+	const bool has_header = drl_disk_has_header(log);
+
+	if (!has_header && log->newer) {
+		return -VX_E_VERSION;
+	}
+	if (log->conf->maps.id != 0) {
+		log->corrupt |= !has_header;
+		return drl_disk_fold_unsaved(log, slots, has_header, out_regions);
+	}
+
 	uint32_t regions = log->conf->regions, found = 0;
 	uint64_t *map = bits_new(regions), *active = bits_new(regions);
 	uint64_t sequence = 0, active_sequence[VX_NODES_MAX] = { 0 };
-	int rc = map == NULL || active == NULL ? -ENOMEM : 0;
-	bool has_header = rc == 0 && drl_disk_has_header(log);
+	int rc = 0;
 
-	if (rc == 0 && log->conf->maps.id == 0) {
-		drl_disk_read_recovery(log, map, &sequence);
-	}
-	if (rc == 0 && !has_header && log->newer) {
-		rc = -VX_E_VERSION;
-	}
-	if (rc == 0 && log->conf->maps.id != 0) {
-		log->corrupt |= !has_header;
-		free(map);
-		free(active);
-		return drl_disk_fold_unsaved(log, slots, has_header, out_regions);
-	}
-	if (rc == 0 && !has_header) { /* not a log, or of another volume: everything is dirty */
+	drl_disk_read_recovery(log, map, &sequence);
+	if (!has_header) { /* not a log, or of another volume: everything is dirty */
 		log->corrupt = true;
 		bits_put_all(map, regions, true);
 		found = slots;
 	}
-	for (uint32_t left = slots; rc == 0 && left != 0; left &= left - 1) {
+	for (uint32_t left = slots; left != 0; left &= left - 1) {
 		uint32_t slot = (uint32_t)__builtin_ctz(left);
 
 		bits_put_all(active, regions, false);
@@ -781,10 +766,8 @@ static int drl_disk_merge(struct drl_disk *log, uint32_t slots, uint32_t *out_re
 			bits_or(map, active, regions);
 		}
 	}
-	if (rc == 0) {
-		*out_regions = bits_count(map, regions);
-	}
-	if (rc == 0 && found != 0) {
+	*out_regions = bits_count(map, regions);
+	if (found != 0) {
 		rc = MUTANT(V15_FOLD) ? 0 : drl_disk_write_recovery(log, map, sequence + 1, 0);
 		bits_put_all(active, regions, false);
 		for (; rc == 0 && found != 0; found &= found - 1) {
@@ -803,6 +786,19 @@ static int drl_disk_merge(struct drl_disk *log, uint32_t slots, uint32_t *out_re
 	return rc;
 }
 
+/* V243: no merge is tried again. So a log that lacks a block, although its disk answers, has lost its content. */
+static void drl_disk_find_bad_blocks(struct drl_disk *log)
+{
+	uint8_t *block = block_alloc(VX_BLOCK);
+
+	for (uint32_t plex = 0; plex < log->conf->logs; plex++) {
+		if (drl_disk_transfer(log, plex, 0, block, VX_BLOCK, false) || drl_disk_transfer(log, plex, VX_BLOCK, block, VX_BLOCK, false)) {
+			log->spoilt |= 1u << plex;
+		}
+	}
+	free(block);
+}
+
 int drl_disk_fold(struct drl_disk *log, uint32_t slots, uint32_t *out_regions)
 {
 	struct drl_heads heads = { 0 };
@@ -812,5 +808,8 @@ int drl_disk_fold(struct drl_disk *log, uint32_t slots, uint32_t *out_regions)
 	const int rc = drl_disk_merge(log, slots, out_regions);
 
 	drl_disk_free_heads(log, &heads);
+	if (log->corrupt && log->conf->chunks != NULL && !LIFE_MUTANT(V243_SECTOR)) {
+		drl_disk_find_bad_blocks(log);
+	}
 	return rc;
 }

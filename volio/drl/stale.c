@@ -7,7 +7,6 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "base/log.h"
 #include "base/bits.h"
 #include "base/mutant.h"
 
@@ -54,9 +53,6 @@ static struct stale_plex stale_take(struct stale *before, const struct volconf *
 		return taken;
 	}
 	taken.map = bits_new(conf->regions);
-	if (taken.map == NULL) {
-		log_bug("out of memory");
-	}
 	bits_put_all(taken.map, conf->regions, !plex->sparse);
 	if (plex->sparse) {
 		stale_mark_subdisks(taken.map, conf, &plex->layout);

@@ -3,23 +3,16 @@
 #include "volio/drl/stuck.h"
 
 #include <assert.h>
-#include <errno.h>
 
 #include "base/bits.h"
 
-int stuck_init(struct stuck *stuck, uint32_t regions)
+void stuck_init(struct stuck *stuck, uint32_t regions)
 {
 	*stuck = (struct stuck){ .regions = regions };
-	if (regions == 0) {
-		return 0;
+	if (regions > 0) {
+		stuck->map = bits_new(regions);
+		stuck->fresh = bits_new(regions);
 	}
-	stuck->map = bits_new(regions);
-	stuck->fresh = bits_new(regions);
-	if (stuck->map == NULL || stuck->fresh == NULL) {
-		stuck_free(stuck);
-		return -ENOMEM;
-	}
-	return 0;
 }
 
 void stuck_free(struct stuck *stuck)

@@ -19,8 +19,7 @@ struct stuck {
 	uint64_t *map, *fresh; /* NULL: no regions */
 };
 
-/* 0 or -ENOMEM. */
-int stuck_init(struct stuck *stuck, uint32_t regions);
+void stuck_init(struct stuck *stuck, uint32_t regions);
 void stuck_free(struct stuck *stuck);
 /* A write to first..last ended in parts. */
 void stuck_add(struct stuck *stuck, uint32_t first, uint32_t last);

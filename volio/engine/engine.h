@@ -65,7 +65,6 @@ void io_trouble(struct vio *vio, enum trouble_kind kind, const struct volconf_pl
 		uint64_t offset, uint64_t length, int error);
 /* ... that these plexes (a bit set) could not be written. */
 void io_tell_failed(struct vio *vio, uint32_t plexes, uint64_t offset, uint64_t length, int error);
-/* V116: returns true if a part of its range may still be zeroed by the first resync, and no I/O waits for that. */
 /* Plex to read [start, end) from, none of those in not_these; -1: there is none. */
 int io_read_plex(struct vio *vio, uint64_t start, uint64_t end, uint32_t not_these);
 

@@ -8,6 +8,7 @@
 
 #include "base/limits.h"
 #include "base/loop.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/engine/distrust.h"
 #include "volio/engine/engine.h"
@@ -71,12 +72,9 @@ void lane_end_round(struct lane *lane)
 
 int lane_create(struct mailbox *main_box, struct pool_budget *budget, struct lane **out_lane)
 {
-	struct lane *lane = calloc(1, sizeof(*lane));
+	struct lane *lane = record_alloc(1, sizeof(*lane));
 	int rc;
 
-	if (lane == NULL) {
-		return -ENOMEM;
-	}
 	lane->main = main_box;
 	lane->budget = budget;
 	lane->now_us = clock_us();

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "base/mutant.h"
+#include "base/proto.h"
 #include "volio/engine/vio.h"
 #include "volio/os/pages.h"
 
@@ -46,11 +47,8 @@ struct pool {
 
 int pool_create(struct pool_budget *budget, struct ring *ring, struct pool **out_pool)
 {
-	struct pool *pool = calloc(1, sizeof(*pool));
+	struct pool *pool = record_alloc(1, sizeof(*pool));
 
-	if (pool == NULL) {
-		return -ENOMEM;
-	}
 	pool->budget = budget;
 	pool->ring = ring;
 	pool->memory = pages_map(2 * POOL_HALF_BYTES);

@@ -8,6 +8,7 @@
 
 #include "base/bits.h"
 #include "base/mutant.h"
+#include "base/proto.h"
 #include "volio/config/disk_transfer.h"
 #include "volio/engine/engine.h"
 #include "volio/engine/zero_wait.h"
@@ -16,17 +17,14 @@ int vio_create(struct lane *lane, const struct volconf *conf, uint32_t hold, voi
 	       void (*trouble)(struct mail *mail), void (*stuck)(struct mail *mail),
 	       struct vio **out_vio)
 {
-	struct vio *vio = calloc(1, sizeof(*vio));
+	struct vio *vio = record_alloc(1, sizeof(*vio));
 
-	if (vio == NULL) {
-		return -ENOMEM;
-	}
 	vio->column = conf->layered ? calloc(VX_SUBDISKS_MAX, sizeof(struct vio *)) : NULL;
-	if (reserve_create(vio) != 0 || (conf->layered && vio->column == NULL) ||
-	    stuck_init(&vio->stuck, conf->regions) != 0) {
+	if (reserve_create(vio) != 0 || (conf->layered && vio->column == NULL)) {
 		vio_destroy(vio);
 		return -ENOMEM;
 	}
+	stuck_init(&vio->stuck, conf->regions);
 	vio->lane = lane;
 	vio->conf = conf;
 	vio->hold = hold;

@@ -35,7 +35,7 @@ void block_opens_follow(struct block_device *device)
 {
 	struct open_guard *guard = &device->front->guard;
 	struct block_opens *opens = &device->opens;
-	const bool is_watched = guard->pid != 0 && opens->guard_starts == guard->starts;
+	const bool is_watched = guard->helper.pid != 0 && opens->guard_starts == guard->starts;
 	char path[PATH_MAX];
 
 	if (!is_watched || !opens_must_wait(device)) {

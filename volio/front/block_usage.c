@@ -7,7 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/log.h"
+#include "base/array.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/front/block_users.h"
 #include "volio/link/cluster.h"
@@ -62,12 +63,7 @@ static bool block_is_to_be_lost(const struct block_device *device, const Vx__Iod
 	    strcmp(device->volume->group->dgid, query->dgid) != 0) {
 		return false;
 	}
-	for (size_t i = 0; i < query->n_losing_rid; i++) {
-		if (query->losing_rid[i] == device->volume->conf->rid) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(query->losing_rid, query->n_losing_rid, device->volume->conf->rid);
 }
 
 void block_look(void *state, const Vx__IodQuery *query, struct gather *gather)
@@ -84,10 +80,8 @@ void block_look(void *state, const Vx__IodQuery *query, struct gather *gather)
 	if (count == 0) {
 		return;
 	}
-	look = calloc(1, sizeof(*look) + count * sizeof(look->user[0]));
-	if (look == NULL || (look->anchor = calloc(count, BLOCK_PATH_MAX)) == NULL) {
-		log_bug("out of memory");
-	}
+	look = record_alloc(1, sizeof(*look) + count * sizeof(look->user[0]));
+	look->anchor = record_alloc(count, BLOCK_PATH_MAX);
 	look->front = front;
 	look->gather = gather;
 	LIST_FOREACH(device, &front->devices, link)
@@ -120,11 +114,8 @@ static void block_leave_looked(struct gather *gather)
 void block_on_leave(void *ctx)
 {
 	struct block_front *front = ctx;
-	struct gather *gather = calloc(1, sizeof(*gather));
+	struct gather *gather = record_alloc(1, sizeof(*gather));
 
-	if (gather == NULL) {
-		log_bug("out of memory");
-	}
 	gather_begin(gather, block_leave_looked, front);
 	block_look(front, NULL, gather);
 	gather_end(gather, 0, NULL);
@@ -201,10 +192,7 @@ static void block_probe_submit(const struct block_device *device,
 	if (!block_is_held(device)) {
 		return;
 	}
-	probe = calloc(1, sizeof(*probe));
-	if (probe == NULL) {
-		log_bug("out of memory");
-	}
+	probe = record_alloc(1, sizeof(*probe));
 	probe->volume = device->volume;
 	probe->gather = gather;
 	probe->user.device = device->nodes.device;

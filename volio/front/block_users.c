@@ -11,11 +11,11 @@
 #include "base/proto.h"
 
 /* The start of a helper takes longer than most calls, and the move of a volume makes six. */
-static struct loop_helper *_Atomic idle_helper;
+static struct helper *_Atomic idle_helper;
 
 int block_users_call(const char *anchor, enum loop_verb verb)
 {
-	struct loop_helper *helper =
+	struct helper *helper =
 		atomic_exchange(&idle_helper, nullptr) ?: record_alloc(1, sizeof(*helper));
 	struct loopdev node = { 0 };
 	char reason[VX_REASON_MAX];
@@ -30,7 +30,7 @@ int block_users_call(const char *anchor, enum loop_verb verb)
 	}
 	helper = atomic_exchange(&idle_helper, helper);
 	if (helper != nullptr) {
-		loop_helper_end(helper);
+		helper_end(helper);
 		free(helper);
 	}
 	return error;

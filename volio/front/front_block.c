@@ -21,6 +21,7 @@
 #include "base/log.h"
 #include "base/paths.h"
 #include "base/device/sysfs.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/front/block_device.h"
 #include "volio/front/block_users.h"
@@ -409,12 +410,9 @@ static void block_next(struct block_device *device)
 static int block_add(void *state, struct volume *volume, void **out_device)
 {
 	struct block_front *front = state;
-	struct block_device *device = calloc(1, sizeof(*device));
+	struct block_device *device = record_alloc(1, sizeof(*device));
 	const char *group = volume->conf->group, *name = volume->conf->name;
 
-	if (device == NULL) {
-		return -ENOMEM;
-	}
 	device->front = front;
 	device->volume = volume;
 	device->is_snapshot = volume->conf->is_snapshot;
@@ -560,11 +558,8 @@ static void block_check_add(const struct block_front *front, struct block_check 
 static void block_check(void *state, const Vx__IodDevices *devices, struct gather *gather)
 {
 	const struct block_front *front = state;
-	struct block_check *check = calloc(1, sizeof(*check) + devices->n_volume * BLOCK_PATH_MAX);
+	struct block_check *check = record_alloc(1, sizeof(*check) + devices->n_volume * BLOCK_PATH_MAX);
 
-	if (check == NULL) {
-		log_bug("out of memory");
-	}
 	for (size_t i = 0; i < devices->n_volume; i++) {
 		block_check_add(front, check, devices->group, devices->volume[i]);
 	}
@@ -671,13 +666,10 @@ static void block_stop(void *state);
 
 static int block_start(struct iod *iod, void **out_front)
 {
-	struct block_front *front = calloc(1, sizeof(*front));
+	struct block_front *front = record_alloc(1, sizeof(*front));
 	const char *name = conf_get(iod->conf, CONF_block_driver);
 	char reason[VX_REASON_MAX];
 
-	if (front == NULL) {
-		return -ENOMEM;
-	}
 
 	int rc = loop_sweeper_start(iod->loop, &front->sweeper);
 

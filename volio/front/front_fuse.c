@@ -25,6 +25,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/paths.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "base/device/volume_facts.h"
 #include "volio/front/device/device_paths.h"
@@ -52,10 +53,7 @@ static int fuse_start(struct iod *iod, void **out_front)
 		return rc;
 	}
 	close(fd);
-	front = calloc(1, sizeof(*front));
-	if (front == NULL) {
-		return -ENOMEM;
-	}
+	front = record_alloc(1, sizeof(*front));
 	front->iod = iod;
 	front->mount_table = open("/proc/self/mountinfo", O_RDONLY | O_CLOEXEC);
 	LIST_INIT(&front->devices);
@@ -182,11 +180,8 @@ static bool fuse_is_own(const struct fuse_front *front, const char *path)
 static void fuse_check(void *state, const Vx__IodDevices *devices, struct gather *gather)
 {
 	struct fuse_front *front = state;
-	struct fuse_check *check = calloc(1, sizeof(*check) + devices->n_volume * sizeof(check->path[0]));
+	struct fuse_check *check = record_alloc(1, sizeof(*check) + devices->n_volume * sizeof(check->path[0]));
 
-	if (check == NULL) {
-		log_bug("out of memory");
-	}
 	check->gather = gather;
 	for (size_t i = 0; i < devices->n_volume; i++) {
 		char *path = check->path[check->count];
@@ -370,11 +365,8 @@ static void fuse_tell_udev(struct fuse_device *device)
 static int fuse_add(void *state, struct volume *volume, void **out_device)
 {
 	struct fuse_front *front = state;
-	struct fuse_device *device = calloc(1, sizeof(*device));
+	struct fuse_device *device = record_alloc(1, sizeof(*device));
 
-	if (device == NULL) {
-		return -ENOMEM;
-	}
 	device->front = front;
 	device->volume = volume;
 	device->fd = device->spare = -1;

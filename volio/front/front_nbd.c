@@ -20,6 +20,7 @@
 
 #include "base/log.h"
 #include "base/paths.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/front/block_status.h"
 #include "volio/front/fronts.h"
@@ -330,13 +331,9 @@ static int nbd_client_hand_over(struct nbd_client *client)
 	loop_timer_cancel(&client->timer);
 	loop_fd_del(front->iod->loop, client->fd);
 	client->fd = -1;
-	client->call.lane = client->volume->vio->lane;
-	client->call.vio = client->volume->vio;
 	client->call.ctx = client->conn;
-	client->call.run = nbd_run_start;
-	client->call.done = nbd_client_called;
 	client->call_busy = true;
-	lane_call_send(&client->call);
+	volume_send(client->volume, &client->call, nbd_run_start, nbd_client_called);
 	return 0;
 }
 
@@ -476,12 +473,9 @@ static int nbd_listen(struct nbd_front *front)
 
 static int nbd_start(struct iod *iod, void **out_front)
 {
-	struct nbd_front *front = calloc(1, sizeof(*front));
+	struct nbd_front *front = record_alloc(1, sizeof(*front));
 	int rc;
 
-	if (front == NULL) {
-		return -ENOMEM;
-	}
 	front->iod = iod;
 	front->fd = -1;
 	LIST_INIT(&front->clients);
@@ -520,11 +514,8 @@ static void nbd_stop(void *state)
 
 static int nbd_add(void *state, struct volume *volume, void **out_device)
 {
-	struct nbd_device *device = calloc(1, sizeof(*device));
+	struct nbd_device *device = record_alloc(1, sizeof(*device));
 
-	if (device == NULL) {
-		return -ENOMEM;
-	}
 	device->front = state;
 	device->volume = volume;
 	*out_device = device;

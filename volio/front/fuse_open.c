@@ -7,6 +7,7 @@
 
 #include "base/container.h"
 #include "base/log.h"
+#include "base/proto.h"
 #include "volio/front/block_users.h"
 #include "volio/front/fronts.h"
 #include "volio/os/file_position.h"
@@ -36,10 +37,7 @@ static void fuse_opened(struct opening *opening, int error, const char *)
 	ask->result = error;
 	ask->file = NULL;
 	if (error == 0 && ask->write) {
-		ask->file = calloc(1, sizeof(*ask->file));
-		if (ask->file == NULL) {
-			log_bug("out of memory");
-		}
+		ask->file = record_alloc(1, sizeof(*ask->file));
 		ask->file->handle = ask->handle;
 		ask->file->thread = ask->pid;
 		ask->file->of_block_device = opening->of_loop;
@@ -110,10 +108,7 @@ static void fuse_on_open(struct fuse_device *device, struct fuse_ask *ask)
 		fuse_open_volume(device, ask);
 		return;
 	}
-	guard = calloc(1, sizeof(*guard));
-	if (guard == NULL) {
-		log_bug("out of memory");
-	}
+	guard = record_alloc(1, sizeof(*guard));
 	guard->device = device;
 	guard->ask = ask;
 	guard->user.device = front_block_device(device->volume, guard->anchor);

@@ -54,6 +54,10 @@ enum session_phase {
 };
 
 /* In the sets of members, bit i stands for member i of the view. */
+#define TRIES_OF_HANG \
+	(2 * VX_NODES_MAX) /* V136: a store that has timed out is not tried again. \
+			    */
+
 struct session {
 	uint64_t id;
 	enum session_phase phase;

@@ -185,7 +185,7 @@ void instant_ios_tick(struct instant *instant)
 		}
 		/* V136: each further try would keep the origin waiting just as long. */
 		if (!io->is_trial) {
-			instant->session.tries = MAX(instant->session.tries, 2 * VX_NODES_MAX);
+			instant->session.tries = MAX(instant->session.tries, TRIES_OF_HANG);
 		}
 	}
 }

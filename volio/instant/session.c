@@ -238,10 +238,7 @@ static void send_begin(struct instant *instant)
 	}
 	instant->session.phase = SESSION_READY;
 	session_send(instant, &msg, VX__COW_KIND__COW_BEGIN);
-	for (size_t i = 0; i < msg.n_table; i++) {
-		proto_free(msg.table[i]);
-	}
-	free(msg.table);
+	proto_free_list(msg.table, msg.n_table);
 }
 
 static void store_begin(struct store *store, const Vx__Cow *msg)

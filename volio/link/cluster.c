@@ -192,14 +192,9 @@ bool cluster_is_self(const struct cluster *cluster, uint32_t nodeid)
 
 const char *cluster_name(const struct cluster *cluster, uint32_t nodeid)
 {
-	const Vx__View *view = cluster->view;
+	const Vx__Member *member = cview_member(cluster->view, nodeid);
 
-	for (size_t i = 0; view != NULL && i < view->n_member; i++) {
-		if (view->member[i]->nodeid == nodeid) {
-			return view->member[i]->name;
-		}
-	}
-	return "?";
+	return member != NULL ? member->name : "?";
 }
 
 bool cluster_has_left(const struct cluster *cluster)
@@ -233,16 +228,6 @@ const Vx__View *cluster_view(const struct cluster *cluster)
 uint32_t cluster_nid(const struct cluster *cluster)
 {
 	return cluster->nid;
-}
-
-bool cluster_is_joiner(const Vx__View *view, uint32_t nodeid)
-{
-	for (size_t i = 0; i < view->n_joiner; i++) {
-		if (view->joiner[i] == nodeid) {
-			return true;
-		}
-	}
-	return false;
 }
 
 bool cluster_has_joiners(const struct cluster *cluster)
@@ -358,12 +343,9 @@ int cluster_create(struct loop *loop, const struct cluster_ops *cluster_ops, str
 		.message = cluster_on_message,
 		.closed = cluster_on_closed,
 	};
-	struct cluster *cluster = calloc(1, sizeof(*cluster));
+	struct cluster *cluster = record_alloc(1, sizeof(*cluster));
 	int rc;
 
-	if (cluster == NULL) {
-		return -ENOMEM;
-	}
 	cluster->ops = cluster_ops;
 	cluster->iod = iod;
 	rc = ipc_client_create(loop, IPC_CLUSTD, &ops, cluster, &cluster->client);

@@ -12,6 +12,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/members.h"
 #include "vxha.pb-c.h"
 
 struct cluster;
@@ -57,7 +58,6 @@ bool cluster_is_master(const struct cluster *cluster);
 const Vx__View *cluster_view(const struct cluster *cluster);
 /* Returns the slot of this node in that view. */
 uint32_t cluster_nid(const struct cluster *cluster);
-bool cluster_is_joiner(const Vx__View *view, uint32_t nodeid);
 bool cluster_has_joiners(const struct cluster *cluster);
 /* Returns true from a view until its STOP. */
 bool cluster_is_live(const struct cluster *cluster);

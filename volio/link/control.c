@@ -2,12 +2,12 @@
 /* The server for vxconfigd. */
 #include "volio/link/control.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <sys/queue.h>
 
 #include "base/ipc/ipc.h"
 #include "base/paths.h"
+#include "base/proto.h"
 
 struct asker {
 	LIST_ENTRY(asker) link;
@@ -108,12 +108,9 @@ int control_create(struct loop *loop, const struct control_ops *control_ops, str
 		.closed = control_on_closed,
 		.socket_file = true,
 	};
-	struct control *control = calloc(1, sizeof(*control));
+	struct control *control = record_alloc(1, sizeof(*control));
 	int rc;
 
-	if (control == NULL) {
-		return -ENOMEM;
-	}
 	control->ops = control_ops;
 	control->iod = iod;
 	LIST_INIT(&control->askers);

@@ -8,7 +8,6 @@
 #include <sys/param.h>
 
 #include "base/bits.h"
-#include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "volio/drl/drl_format.h"
@@ -28,11 +27,8 @@ struct map_io {
 
 static struct map_io *map_io_new(struct drl_disk *log)
 {
-	struct map_io *io = aligned_alloc(VX_BLOCK, roundup(sizeof(*io), VX_BLOCK));
+	struct map_io *io = block_alloc(sizeof(*io));
 
-	if (io == NULL) {
-		log_bug("out of memory");
-	}
 	io->log = log;
 	io->plex = 0;
 	io->may_lose = 0;
@@ -113,9 +109,7 @@ static void pass_coarse(struct pass *pass)
 	uint64_t region_grains = conf->region_bytes / conf->maps.grain_bytes, sequence;
 	struct changes changes;
 
-	if (changes_init(&changes, conf->regions) != 0) {
-		log_bug("out of memory");
-	}
+	changes_init(&changes, conf->regions);
 	changes.since = conf->maps.id;
 	changes.lists_unsaved = true;
 	for (uint32_t i = 0; i <= VX_NODES_MAX; i++) {

@@ -25,7 +25,7 @@ int unsaved_init(struct unsaved *unsaved, uint32_t region_grains, const struct d
 				     .saving = bits_new(groups),
 				     .older = bits_new(groups) };
 	unsaved->data = pages_map(grain_maps_size(unsaved));
-	if (unsaved->data == NULL || unsaved->saving == NULL || unsaved->older == NULL) {
+	if (unsaved->data == NULL) {
 		unsaved_free(unsaved);
 		return -ENOMEM;
 	}

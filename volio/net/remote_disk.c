@@ -3,7 +3,6 @@
  * The disks that other nodes export, each with a link for every I/O thread. A disk stays in the
  * list when its host leaves, because volumes and workers may still refer to it.
  */
-#include <errno.h>
 #include <semaphore.h>
 #include <stdlib.h>
 #include <string.h>

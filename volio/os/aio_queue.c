@@ -9,6 +9,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/proto.h"
+
 #define AIO_BATCH 64
 
 struct aio_queue {
@@ -22,11 +24,8 @@ struct aio_queue {
 
 int aio_queue_create(int event_fd, aio_done_fn *done, struct aio_queue **out_queue)
 {
-	struct aio_queue *queue = calloc(1, sizeof(*queue));
+	struct aio_queue *queue = record_alloc(1, sizeof(*queue));
 
-	if (queue == NULL) {
-		return -ENOMEM;
-	}
 	if (syscall(SYS_io_setup, AIO_QUEUE_JOBS_MAX, &queue->context) != 0) {
 		const int error = -errno;
 

@@ -9,7 +9,6 @@
 #include "volio/os/io_pool.h"
 
 #include <assert.h>
-#include <errno.h>
 #include <pthread.h>
 #include <semaphore.h>
 #include <stdatomic.h>
@@ -17,6 +16,8 @@
 #include <stdlib.h>
 #include <time.h>
 #include <unistd.h>
+
+#include "base/proto.h"
 
 #define POOL_WAKING_MAX 2 /* Both writes of a mirror then begin together. */
 #define POOL_SPARE_MIN POOL_WAKING_MAX
@@ -122,12 +123,9 @@ static void *pool_main(void *argument)
 
 int io_pool_create(void (*run)(void *ctx, void *job), void *ctx, struct io_pool **out_pool)
 {
-	struct io_pool *pool = calloc(1, sizeof(*pool));
+	struct io_pool *pool = record_alloc(1, sizeof(*pool));
 	int rc = 0;
 
-	if (pool == NULL) {
-		return -ENOMEM;
-	}
 	pool->run = run;
 	pool->ctx = ctx;
 	sem_init(&pool->wake, 0, 0);

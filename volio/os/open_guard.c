@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/fanotify.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -17,7 +16,6 @@
 
 #include "base/errors.h"
 #include "base/log.h"
-#include "base/process/spawn.h"
 #include "volio/os/users.h"
 
 #define GUARD_PATH_MAX 512
@@ -35,12 +33,12 @@ struct guard_message {
 
 void open_guard_stop(struct open_guard *guard)
 {
-	if (guard->pid != 0) {
-		(void)loop_fd_del(guard->loop, guard->socket);
-		close(guard->socket);
-		(void)kill(guard->pid, SIGKILL);
-		(void)waitpid(guard->pid, NULL, WNOHANG);
-		guard->pid = 0;
+	if (guard->helper.pid != 0) {
+		(void)loop_fd_del(guard->loop, guard->helper.socket);
+		close(guard->helper.socket);
+		(void)kill(guard->helper.pid, SIGKILL);
+		(void)waitpid(guard->helper.pid, NULL, WNOHANG);
+		guard->helper.pid = 0;
 	}
 }
 
@@ -49,12 +47,10 @@ static void guard_on_message(void *ctx, int)
 	struct open_guard *guard = ctx;
 	struct guard_message message;
 
-	if (recv(guard->socket, &message, sizeof(message), 0) != sizeof(message)) {
+	if (recv(guard->helper.socket, &message, sizeof(message), 0) != sizeof(message)) {
 		log_warning("the helper %s has ended", OPEN_HELPER_NAME);
-		(void)waitpid(guard->pid, NULL, 0);
-		(void)loop_fd_del(guard->loop, guard->socket);
-		close(guard->socket);
-		guard->pid = 0;
+		(void)loop_fd_del(guard->loop, guard->helper.socket);
+		helper_end(&guard->helper);
 	} else if (message.ticket != TICKET_NONE) {
 		guard->opened(guard->ctx, message.device, message.ticket);
 	} else if (message.error != -ENOENT) {
@@ -65,31 +61,17 @@ static void guard_on_message(void *ctx, int)
 
 static int guard_start(struct open_guard *guard)
 {
-	int ends[2];
-	sigset_t blocked;
+	int error = helper_start(&guard->helper, OPEN_HELPER_NAME, false);
 
-	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends) != 0) {
-		return -errno;
-	}
-	sigemptyset(&blocked);
-	sigaddset(&blocked, SIGHUP); /* A log rotation may signal every process of this program. */
-
-	const struct spawn spawn = { .fd = { ends[1], SPAWN_NULL, SPAWN_KEEP },
-				     .argv = (const char *const[]){ OPEN_HELPER_NAME, NULL },
-				     .path = "/proc/self/exe",
-				     .blocked = &blocked };
-	int error = loop_fd_add(guard->loop, ends[0], POLLIN, guard_on_message, guard);
-
-	error = error ?: spawn_start(&spawn, &guard->pid);
-	close(ends[1]);
-	guard->socket = ends[0];
-	(void)setsockopt(ends[0], SOL_SOCKET, SO_SNDBUFFORCE, &(int){ GUARD_BUFFER_BYTES },
-			 sizeof(int));
 	guard->starts++;
+	if (error == 0) {
+		(void)setsockopt(guard->helper.socket, SOL_SOCKET, SO_SNDBUFFORCE,
+				 &(int){ GUARD_BUFFER_BYTES }, sizeof(int));
+		error = loop_fd_add(guard->loop, guard->helper.socket, POLLIN, guard_on_message,
+				    guard);
+	}
 	if (error != 0) {
-		(void)loop_fd_del(guard->loop, ends[0]);
-		close(ends[0]);
-		guard->pid = 0;
+		helper_end(&guard->helper);
 	}
 	return error;
 }
@@ -97,17 +79,18 @@ static int guard_start(struct open_guard *guard)
 /* No open may wait for a message that a stuck helper has no room for. */
 static void guard_send(const struct open_guard *guard, const struct guard_message *message)
 {
-	if (guard->pid != 0 && send(guard->socket, message,
-				    offsetof(struct guard_message, path) + strlen(message->path),
-				    MSG_DONTWAIT | MSG_NOSIGNAL) < 0) {
-		(void)kill(guard->pid, SIGKILL);
+	if (guard->helper.pid != 0 &&
+	    send(guard->helper.socket, message,
+		 offsetof(struct guard_message, path) + strlen(message->path),
+		 MSG_DONTWAIT | MSG_NOSIGNAL) < 0) {
+		(void)kill(guard->helper.pid, SIGKILL);
 	}
 }
 
 void open_guard_watch(struct open_guard *guard, const char *path)
 {
 	struct guard_message message = { .ticket = TICKET_NONE };
-	const int error = guard->pid == 0 ? guard_start(guard) : 0;
+	const int error = guard->helper.pid == 0 ? guard_start(guard) : 0;
 
 	if (error != 0) {
 		log_warning("cannot start %s: %s", OPEN_HELPER_NAME, vx_strerror(error));
@@ -165,8 +148,9 @@ int open_guard_main(void)
 	const int group_error = -errno;
 	struct pollfd wanted[] = { { STDIN_FILENO, POLLIN, 0 }, { group, POLLIN, 0 } };
 
-	(void)prctl(PR_SET_NAME, OPEN_HELPER_NAME);
-	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+	if (!helper_enter(OPEN_HELPER_NAME)) {
+		return 1;
+	}
 	while (poll(wanted, 2, -1) > 0) {
 		if (wanted[0].revents == 0) {
 			helper_report(group);

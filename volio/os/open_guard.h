@@ -12,14 +12,14 @@
 #include <sys/types.h>
 
 #include "base/loop.h"
+#include "volio/os/helper.h"
 
 /* The caller sets the first three members, and clears the others. */
 struct open_guard {
 	struct loop *loop;
 	void (*opened)(void *ctx, dev_t device, int ticket);
 	void *ctx;
-	pid_t pid; /* 0: no helper runs */
-	int socket;
+	struct helper helper;
 	uint32_t starts; /* Watches and tickets end with their helper. */
 };
 

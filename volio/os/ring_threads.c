@@ -26,6 +26,7 @@
 #include "base/container.h"
 #include "base/limits.h"
 #include "base/loop.h"
+#include "base/proto.h"
 #include "volio/os/aio_queue.h"
 #include "volio/os/io_pool.h"
 #include "volio/os/mailbox.h"
@@ -541,11 +542,8 @@ static int threads_open(struct thread_ring *ring)
 
 static int threads_create(unsigned int, struct ring **out_ring)
 {
-	struct thread_ring *ring = calloc(1, sizeof(*ring));
+	struct thread_ring *ring = record_alloc(1, sizeof(*ring));
 
-	if (ring == NULL) {
-		return -ENOMEM;
-	}
 	ring->epoll_fd = -1;
 	TAILQ_INIT(&ring->free);
 	TAILQ_INIT(&ring->prepared);

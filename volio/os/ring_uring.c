@@ -12,6 +12,7 @@
 #include <liburing.h>
 
 #include "base/limits.h"
+#include "base/proto.h"
 #include "volio/os/ring_team.h"
 
 #define RING_TIMERS 4
@@ -51,12 +52,9 @@ static int uring_create(unsigned int entries, struct ring **out_ring)
 		IORING_SETUP_COOP_TASKRUN | IORING_SETUP_TASKRUN_FLAG,
 		0,
 	};
-	struct uring *ring = calloc(1, sizeof(*ring));
+	struct uring *ring = record_alloc(1, sizeof(*ring));
 	int rc = -EINVAL;
 
-	if (ring == NULL) {
-		return -ENOMEM;
-	}
 	for (size_t i = 0; i < sizeof(flags) / sizeof(flags[0]) && rc == -EINVAL; i++) {
 		struct io_uring_params params = { .flags = flags[i] | IORING_SETUP_CQSIZE |
 							   IORING_SETUP_CLAMP,

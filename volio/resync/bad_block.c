@@ -7,6 +7,7 @@
 
 #include "base/log.h"
 #include "base/bits.h"
+#include "base/proto.h"
 #include "volio/config/disk_transfer.h"
 #include "volio/resync/differs.h"
 #include "volio/volume/volume.h"
@@ -40,9 +41,6 @@ static void bad_block_tell(const struct bad_block *bad, struct volume *volume)
 	uint32_t last = volconf_region(conf, bad->offset + bad->length - 1);
 	uint64_t *map = bits_new(conf->regions);
 
-	if (map == NULL) {
-		log_bug("out of memory");
-	}
 	for (uint32_t region = first; region <= last; region++) {
 		bits_put(map, region, !bits_get(volume->map, region) || fine_map_divides(&volume->fine, region)); /* else it is copied anyway */
 	}
@@ -83,10 +81,7 @@ void bad_block_mend(struct volume *volume, uint64_t plex_rid, uint64_t offset, u
 	if (volume->bad_blocks.is_probing || volume->differs.telling > 0 || plex == NULL) {
 		return;
 	}
-	bad = malloc(sizeof(*bad));
-	if (bad == NULL) {
-		log_bug("out of memory");
-	}
+	bad = record_alloc(1, sizeof(*bad));
 	*bad = (struct bad_block){
 		.job = { .run = bad_block_probe, .done = bad_block_probed },
 		.iod = volume->group->iod,

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "volio/volume/map_job.h"
@@ -49,11 +48,8 @@ static int load_run(struct map_job *job)
 {
 	struct load_job *load = (struct load_job *)job;
 	struct checksum_identity identity = job->conf->checksums.identity;
-	uint8_t *bytes = aligned_alloc(VX_BLOCK, VX_BLOCK);
+	uint8_t *bytes = block_alloc(VX_BLOCK);
 
-	if (bytes == NULL) {
-		log_bug("out of memory");
-	}
 	identity.group_hash = drl_group_hash(job->conf->log_dgid);
 	job->log.rewrites_unreadable = true;
 	for (uint32_t plex = 0; plex < job->conf->logs; plex++) {

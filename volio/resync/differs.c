@@ -8,22 +8,13 @@
 #include "base/format/drl_size.h"
 #include "base/log.h"
 #include "base/bits.h"
+#include "base/proto.h"
 #include "volio/link/cluster.h"
 #include "volio/drl/reshape.h"
 #include "volio/resync/context.h"
 #include "volio/resync/sync_own.h"
 #include "volio/engine/vio_log.h"
 #include "volio/volume/volume.h"
-
-static uint64_t *differs_map(uint32_t regions)
-{
-	uint64_t *map = bits_new(regions);
-
-	if (map == NULL) {
-		log_bug("out of memory");
-	}
-	return map;
-}
 
 /* ---- telling ---- */
 
@@ -43,9 +34,6 @@ static void differs_send(struct volume *volume, const uint64_t *map, bool verifi
 	differs.region_len = conf->region_bytes / VX_SECTOR;
 	differs.map.data = bits_bytes(map, conf->regions);
 	differs.map.len = (conf->regions + 7) / 8;
-	if (differs.map.data == NULL) {
-		log_bug("out of memory");
-	}
 	differs.verified = verified;
 	msg.body_case = VX__IOD_MSG__BODY_DIFFERS;
 	msg.differs = &differs;
@@ -83,21 +71,14 @@ static void differs_tell(struct volume *volume, bool all)
 	if (volume_is_leaving(volume) || (volume->conf->regions == 0 && !volume->differs.stuck) || !differs_may_tell(volume)) {
 		return; /* in a later view, or whoever folds its slot (V16) */
 	}
-	take = calloc(1, sizeof(*take));
-	if (take == NULL) {
-		log_bug("out of memory");
-	}
+	take = record_alloc(1, sizeof(*take));
 	take->all = all;
 	take->regions = volume->conf->regions;
-	take->map = differs_map(take->regions);
-	take->call.lane = volume->vio->lane;
-	take->call.vio = volume->vio;
-	take->call.run = vio_run_take;
-	take->call.done = differs_taken;
+	take->map = bits_new(take->regions);
 	take->call.ctx = volume;
 	volume->differs.taking++;
 	volume_busy_begin(volume);
-	lane_call_send(&take->call);
+	volume_send(volume, &take->call, vio_run_take, differs_taken);
 }
 
 void differs_found(struct volume *volume, const uint64_t *map)
@@ -142,11 +123,8 @@ void differs_on_view(struct iod *iod)
 static uint64_t *differs_regions(const struct volconf *conf, const Vx__Differs *differs)
 {
 	uint32_t bits = (uint32_t)differs->map.len * 8;
-	uint64_t *map = differs_map(conf->regions), *said = bits_of_bytes(differs->map.data, bits);
+	uint64_t *map = bits_new(conf->regions), *said = bits_of_bytes(differs->map.data, bits);
 
-	if (said == NULL) {
-		log_bug("out of memory");
-	}
 	reshape_bits(said, bits, differs->region_len * VX_SECTOR, conf, map);
 	free(said);
 	return map;
@@ -157,7 +135,7 @@ static void differs_take(struct volume *volume, const uint64_t *map)
 	struct differs *differs = &volume->differs;
 
 	if (differs->told == NULL) {
-		differs->told = differs_map(volume->conf->regions);
+		differs->told = bits_new(volume->conf->regions);
 	}
 	bits_or(differs->told, map, volume->conf->regions);
 	if (volume->map != NULL) { /* else with what is read */
@@ -198,7 +176,7 @@ void differs_receive(struct iod *iod, bool own, uint32_t from, const Vx__Differs
 void differs_take_all(struct volume *volume)
 {
 	if (volume->conf->regions > 0 && volume->differs.told == NULL) {
-		volume->differs.told = differs_map(volume->conf->regions);
+		volume->differs.told = bits_new(volume->conf->regions);
 		bits_put_all(volume->differs.told, volume->conf->regions, true);
 	}
 }

@@ -6,6 +6,7 @@
 
 #include "base/errors.h"
 #include "base/log.h"
+#include "base/proto.h"
 #include "volio/drl/drl_disk.h"
 #include "volio/resync/sync.h"
 #include "volio/volume/disk_probe.h"
@@ -71,11 +72,8 @@ static void fold_done(struct worker_job *job)
 
 void fold_volume(struct volume *volume, uint32_t slots, bool in_view, struct gather *gather)
 {
-	struct fold *fold = calloc(1, sizeof(*fold));
+	struct fold *fold = record_alloc(1, sizeof(*fold));
 
-	if (fold == NULL) {
-		log_bug("out of memory");
-	}
 	*fold = (struct fold){ .volume = volume, .gather = gather, .slots = slots,
 				.in_view = in_view };
 	fold->log.conf = fold->conf = volconf_get(volume->conf);

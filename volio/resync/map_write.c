@@ -7,6 +7,7 @@
 
 #include "base/log.h"
 #include "base/bits.h"
+#include "base/proto.h"
 #include "volio/drl/drl_disk.h"
 #include "volio/volume/disk_probe.h"
 #include "volio/volume/events.h"
@@ -59,11 +60,8 @@ static void map_write_on_overdue(void *ctx);
 static struct map_write *map_write_new(struct volume *volume, struct volconf *conf, const uint64_t *map)
 {
 	size_t size = bits_words(conf->regions) * sizeof(uint64_t);
-	struct map_write *write = malloc(sizeof(*write) + size);
+	struct map_write *write = record_alloc(1, sizeof(*write) + size);
 
-	if (write == NULL) {
-		log_bug("out of memory");
-	}
 	*write = (struct map_write){ .job = { .run = map_write_run, .done = map_write_on_done },
 				     .volume = volume,
 				     .conf = volconf_get(conf),

@@ -11,6 +11,7 @@
 #include "base/fault.h"
 #include "base/log.h"
 #include "base/mutant.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
 #include "volio/link/cluster.h"
@@ -277,11 +278,7 @@ static void sync_copy_planned(struct sync *sync, const struct grain_scan *grain_
 	sync->copy.extents = sync->plan.extents;
 	sync->copy.depth = window_size_depth(&sync->window_size);
 	sync->copy.source_only = cluster_may_pass(volume);
-	sync->copy.call.lane = volume->vio->lane;
-	sync->copy.call.vio = volume->vio;
-	sync->copy.call.run = copy_run;
-	sync->copy.call.done = sync_copied;
-	lane_call_send(&sync->copy.call);
+	volume_send(volume, &sync->copy.call, copy_run, sync_copied);
 }
 
 static void sync_on_scanned(void *ctx, int result)
@@ -519,7 +516,7 @@ static void sync_event(struct sync *sync, enum resync_event_kind kind, uint32_t 
 
 int resyncs_create(struct resyncs **out_resyncs)
 {
-	struct resyncs *resyncs = calloc(1, sizeof(*resyncs));
+	struct resyncs *resyncs = record_alloc(1, sizeof(*resyncs));
 
 	if (resyncs == NULL || notes_create(&resyncs->notes) != 0) {
 		free(resyncs);
@@ -557,14 +554,11 @@ void sync_start(struct volume *volume)
 {
 	const struct volconf *conf = volume->conf;
 	size_t size = bits_words(conf->regions) * sizeof(uint64_t);
-	struct sync *sync = calloc(1, sizeof(*sync));
-	uint64_t *map = malloc(size);
+	struct sync *sync = record_alloc(1, sizeof(*sync));
+	uint64_t *map = record_alloc(1, size);
 	uint32_t member[VX_NODES_MAX], members = cluster_members(volume->group, member);
 
 	assert(volume->sync == NULL && volume->map != NULL);
-	if (sync == NULL || map == NULL) {
-		log_bug("out of memory");
-	}
 	memcpy(map, volume->map, size);
 	if (conf->zeroing != 0) { /* V91: no map says what is zeroed, so a pass covers all from the resume point on. */
 		bits_put_all(map, conf->regions, true);

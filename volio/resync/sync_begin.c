@@ -31,7 +31,7 @@ static size_t cluster_owners(const struct volume *volume, uint32_t out_nodeid[VX
 
 	for (uint32_t nid = 0; view != NULL && nid < VX_NODES_MAX; nid++) {
 		for (size_t i = 0; i < view->n_member; i++) {
-			bool fits = !only_old || !cluster_is_joiner(view, view->member[i]->nodeid);
+			bool fits = !only_old || !cview_is_joiner(view, view->member[i]->nodeid);
 
 			if (view->member[i]->nid == nid && fits && count < VX_NODES_MAX) {
 				out_nodeid[count++] = view->member[i]->nodeid;

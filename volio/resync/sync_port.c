@@ -94,10 +94,7 @@ static struct note *note_make(struct notes *notes, const char *dgid, uint64_t ri
 	struct note *note = note_find(notes, dgid, rid);
 
 	if (note == NULL) {
-		note = calloc(1, sizeof(*note));
-		if (note == NULL) {
-			log_bug("out of memory");
-		}
+		note = record_alloc(1, sizeof(*note));
 		note->rid = rid;
 		snprintf(note->dgid, sizeof(note->dgid), "%s", dgid);
 		LIST_INSERT_HEAD(&notes->list, note, link);
@@ -189,9 +186,6 @@ static void window_acknowledge(struct iod *iod, char *dgid, uint64_t rid, uint64
 		ack.unsaved_from = unsaved->first;
 		ack.unsaved.len = (unsaved->end - unsaved->first + 7) / 8;
 		ack.unsaved.data = bits_bytes(unsaved->map, unsaved->end - unsaved->first);
-		if (ack.unsaved.data == NULL) {
-			log_bug("out of memory");
-		}
 		while (ack.unsaved.len > 0 && ack.unsaved.data[ack.unsaved.len - 1] == 0) {
 			ack.unsaved.len--;
 		}
@@ -222,10 +216,7 @@ static void window_is_free(struct gather *gather)
 
 	if (gather->error == 0 && answer->unsaved.maps != 0 && volume != NULL) {
 		answer->unsaved.map = record_alloc(bits_words(answer->unsaved.end - answer->unsaved.first), sizeof(uint64_t));
-		answer->unsaved.call = (struct lane_call){
-			.lane = volume->vio->lane, .vio = volume->vio, .run = vio_run_list_unsaved, .done = window_is_listed
-		};
-		lane_call_send(&answer->unsaved.call);
+		volume_send(volume, &answer->unsaved.call, vio_run_list_unsaved, window_is_listed);
 		return;
 	}
 	if (gather->error == 0) { /* else another window took its place */
@@ -305,10 +296,7 @@ static void sync_on_window(struct iod *iod, const Vx__Window *window)
 	    window->differs >= volume->differs.heard) {
 		sync_take_clean(volume, window);
 	}
-	answer = calloc(1, sizeof(*answer));
-	if (answer == NULL) {
-		log_bug("out of memory");
-	}
+	answer = record_alloc(1, sizeof(*answer));
 	answer->iod = iod;
 	answer->rid = window->vol_rid;
 	answer->serial = window->serial;
@@ -414,9 +402,6 @@ static void sync_on_start(struct iod *iod, const Vx__SyncStart *start)
 		return;
 	}
 	map = bits_of_bytes(start->map.data, volume->conf->regions);
-	if (map == NULL) {
-		log_bug("out of memory");
-	}
 	if (volume->differs.told != NULL) { /* its owner may not have heard of it yet */
 		bits_or(map, volume->differs.told, volume->conf->regions);
 	}

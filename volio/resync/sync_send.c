@@ -2,7 +2,6 @@
 /* What the owner of a volume says to the vxiods of the view, in or outside of a resync. */
 #include <stdlib.h>
 
-#include "base/log.h"
 #include "base/proto.h"
 #include "base/bits.h"
 #include "volio/link/cluster.h"
@@ -84,9 +83,6 @@ static void sync_send_map(struct volume *volume, uint64_t attach, const uint64_t
 	Vx__IodMsg msg = VX__IOD_MSG__INIT;
 	uint8_t *bytes = bits_bytes(map, regions);
 
-	if (bytes == NULL) {
-		log_bug("out of memory");
-	}
 	start.dgid = volume->group->dgid;
 	start.vol_rid = volume->conf->rid;
 	start.map.data = bytes;

@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/log.h"
 #include "base/proto.h"
 #include "volio/resync/context.h"
 #include "volio/volume/volume.h"
@@ -36,12 +35,8 @@ void further_plexes_add(struct further_plexes *further, const char *name, uint32
 static Vx__Task *task_of(struct volume *volume)
 {
 	if (volume->task == NULL) {
-		Vx__Task *task = calloc(1, sizeof(*task));
+		Vx__Task *task = PROTO_NEW(vx__task, Vx__Task);
 
-		if (task == NULL) {
-			log_bug("out of memory");
-		}
-		vx__task__init(task);
 		task->id = task_number(volume);
 		proto_string_set(&task->type, "RECOV");
 		proto_string_set(&task->state, "R");
@@ -86,9 +81,7 @@ static void task_end(struct volume *volume, const char *state)
 	struct task_history *history = &volume->group->iod->resyncs->history;
 	Vx__Task **place = &history->finished[history->finished_count++ % VX_TASKS_FINISHED];
 
-	if (*place != NULL) {
-		vx__task__free_unpacked(*place, NULL);
-	}
+	proto_free(*place);
 	*place = volume->task;
 	proto_string_set(&volume->task->state, state);
 	volume->task->rate = 0;

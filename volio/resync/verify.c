@@ -457,11 +457,7 @@ static void verify_compare_planned(struct verify *verify, const struct grain_sca
 	verify->compare.differs = verify->differs;
 	verify->compare.votes = verify_fixes(conf);
 	verify->compare.chosen = verify_chosen(conf);
-	verify->compare.call.lane = volume->vio->lane;
-	verify->compare.call.vio = volume->vio;
-	verify->compare.call.run = copy_run;
-	verify->compare.call.done = verify_compared;
-	lane_call_send(&verify->compare.call);
+	volume_send(volume, &verify->compare.call, copy_run, verify_compared);
 }
 
 static void verify_on_scanned(void *ctx, int result)
@@ -577,15 +573,10 @@ void verify_start(struct volume *volume)
 		verify_send_result(volume, &none, (Vx__Verified)VX__VERIFIED__INIT);
 		return;
 	}
-	verify = calloc(1, sizeof(*verify));
+	verify = record_alloc(1, sizeof(*verify));
 	map = bits_new(conf->regions);
-	if (verify != NULL) {
-		verify->regions = bits_new(conf->regions);
-		verify->mismatched = bits_new(conf->regions);
-	}
-	if (verify == NULL || map == NULL || verify->regions == NULL || verify->mismatched == NULL) {
-		log_bug("out of memory");
-	}
+	verify->regions = bits_new(conf->regions);
+	verify->mismatched = bits_new(conf->regions);
 	bits_put_range(map, volconf_region(conf, conf->pace.verified), conf->regions, true);
 	if (!volume->group->shared) {
 		member[0] = 0; /* itself, by way of sync_send() */

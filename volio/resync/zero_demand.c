@@ -75,21 +75,11 @@ static void zeroed_note(const struct volconf *conf, uint64_t start, uint64_t end
 	}
 }
 
-static void wake_on_end(struct lane_call *call)
-{
-	free(call);
-}
-
 static void zeroed_take(struct volume *volume, uint64_t start, uint64_t end)
 {
-	struct lane_call *call = record_alloc(1, sizeof(*call));
-
 	zeroed_note(volume->conf, start, end);
-	*call = (struct lane_call){ .lane = volume->vio->lane,
-				    .vio = volume->vio,
-				    .run = zero_wait_run_wake,
-				    .done = wake_on_end };
-	lane_call_send(call);
+	volume_send_once(volume, record_alloc(1, sizeof(struct lane_call)), zero_wait_run_wake,
+			 nullptr);
 }
 
 /* A node that has joined later does not know what the owner has told before. */
@@ -212,15 +202,11 @@ static void lone_continue(void *ctx, int result)
 						.only_zeroes = true };
 
 		copy_plan_make(&need, &lone->plan);
-		lone->copy = (struct copy_job){ .call = { .lane = volume->vio->lane,
-							  .vio = volume->vio,
-							  .run = copy_run,
-							  .done = lone_on_zeroed },
-						.offset = need.offset,
+		lone->copy = (struct copy_job){ .offset = need.offset,
 						.length = lone->plan.end - need.offset,
 						.extent = lone->plan.extent,
 						.extents = lone->plan.extents };
-		lane_call_send(&lone->copy.call);
+		volume_send(volume, &lone->copy.call, copy_run, lone_on_zeroed);
 		return;
 	}
 	if (result == 0 && lone_may_run(volume)) {

@@ -98,10 +98,6 @@ static void step_begin(struct volume *volume)
 	step->extent = (struct copy_extent){ pass->reached, end, bits_lowest(volume->conf->written),
 					     true };
 	step->job = (struct copy_job){
-		.call = { .lane = volume->vio->lane,
-			  .vio = volume->vio,
-			  .run = copy_run,
-			  .done = step_on_end },
 		.offset = pass->reached,
 		.length = end - pass->reached,
 		.extent = &step->extent,
@@ -110,7 +106,7 @@ static void step_begin(struct volume *volume)
 	volume->copying = true;
 	volume_busy_begin(volume);
 	iod_job_begin(volume->group->iod, volume->group->shared);
-	lane_call_send(&step->job.call);
+	volume_send(volume, &step->job.call, copy_run, step_on_end);
 }
 
 /* Under another configuration the volume may have other plexes, and data below the range. */

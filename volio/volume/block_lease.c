@@ -74,12 +74,8 @@ static void lease_want(struct volume *volume)
 		return;
 	}
 	lease->want_is_sent = true;
-	lease->want_call = (struct lane_call){ .lane = volume->vio->lane,
-					       .vio = volume->vio,
-					       .run = lease_run_want,
-					       .done = lease_on_want_sent };
 	volume_busy_begin(volume);
-	lane_call_send(&lease->want_call);
+	volume_send(volume, &lease->want_call, lease_run_want, lease_on_want_sent);
 }
 
 void block_lease_opened(struct volume *volume)
@@ -201,13 +197,9 @@ static void lease_answer(struct volume *volume, int error)
 			      (lease->fails_early ? ANSWER_FAILS_EARLY : 0);
 
 	lease->is_wanted = lease->fails_early = false;
-	lease->answer_call = (struct lane_call){ .lane = volume->vio->lane,
-						 .vio = volume->vio,
-						 .bits = bits,
-						 .result = error,
-						 .run = lease_run_answer,
-						 .done = lease_on_answered };
-	lane_call_send(&lease->answer_call);
+	lease->answer_call.bits = bits;
+	lease->answer_call.result = error;
+	volume_send(volume, &lease->answer_call, lease_run_answer, lease_on_answered);
 }
 
 static void lease_check_begin(struct volume *volume);
@@ -496,13 +488,9 @@ static void lease_on_checked(struct gather *gather)
 		lease_check_end(volume, LEASE_HELD);
 		return;
 	}
-	lease->yield_call = (struct lane_call){ .lane = volume->vio->lane,
-						.vio = volume->vio,
-						.bits = lease->admitted,
-						.run = lease_run_yield,
-						.done = lease_on_yielded };
+	lease->yield_call.bits = lease->admitted;
 	lease->yield_is_sent = true;
-	lane_call_send(&lease->yield_call);
+	volume_send(volume, &lease->yield_call, lease_run_yield, lease_on_yielded);
 }
 
 static void lease_check(void *ctx)

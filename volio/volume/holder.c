@@ -83,11 +83,7 @@ static void flushes_admit(void *ctx)
 	loop_timer_cancel(&holder->timer);
 	holder->flush_waits = false;
 	holder->unconfirmed = 0;
-	holder->call = (struct lane_call){ .lane = volume->vio->lane,
-					   .vio = volume->vio,
-					   .run = lease_run_flushes,
-					   .done = flushes_on_admitted };
-	lane_call_send(&holder->call);
+	volume_send(volume, &holder->call, lease_run_flushes, flushes_on_admitted);
 }
 
 static void flushes_follow(struct volume *volume)

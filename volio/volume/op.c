@@ -45,11 +45,8 @@ static void op_run_next(struct iod *iod, const char *dgid)
 void op_submit(struct iod *iod, uint64_t asker, const Vx__Ipc *msg, size_t size, const char *dgid,
 	       bool shared, void (*start)(struct op *op))
 {
-	struct op *op = calloc(1, size);
+	struct op *op = record_alloc(1, size);
 
-	if (op == NULL) {
-		log_bug("out of memory");
-	}
 	op->iod = iod;
 	op->asker = asker;
 	op->cookie = msg->cookie;

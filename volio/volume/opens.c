@@ -10,6 +10,7 @@
 
 #include "base/errors.h"
 #include "base/loop.h"
+#include "base/proto.h"
 #include "volio/volume/volume.h"
 
 #define OPENS_LINE_MAX 256 /* what is said of one */
@@ -34,10 +35,7 @@ int opens_add(struct opens *opens, struct volume *volume, pid_t pid, const char 
 	if (opens->count - opens->blocks >= VX_OPENS_MAX) {
 		return -VX_E_FULL;
 	}
-	entry = calloc(1, sizeof(*entry));
-	if (entry == NULL) {
-		return -ENOMEM;
-	}
+	entry = record_alloc(1, sizeof(*entry));
 	entry->volume = volume;
 	entry->pid = pid;
 	entry->how = how;

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/log.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "volio/volume/volume.h"
 
@@ -113,11 +114,8 @@ static void permissions_on_done(struct worker_job *job)
 
 static void permissions_begin(struct volume *volume)
 {
-	struct permissions_lookup *lookup = calloc(1, sizeof(*lookup));
+	struct permissions_lookup *lookup = record_alloc(1, sizeof(*lookup));
 
-	if (lookup == NULL) {
-		log_bug("out of memory");
-	}
 	lookup->iod = volume->group->iod;
 	lookup->volume = volume;
 	lookup->wanted = volume->permissions.wanted;

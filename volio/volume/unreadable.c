@@ -154,10 +154,7 @@ static void search_begin(struct volume *volume, uint64_t offset, uint64_t length
 				   .reports = reports,
 				   .offset = offset,
 				   .end = end < volume->conf->length ? end : volume->conf->length,
-				   .buffer = aligned_alloc(VX_BLOCK, VX_IO_BYTES) };
-	if (search->buffer == NULL) {
-		log_bug("out of memory");
-	}
+				   .buffer = block_alloc(VX_IO_BYTES) };
 	worker_submit(search->iod->worker, "", &search->job);
 }
 

@@ -10,6 +10,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/mutant.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "base/bits.h"
 #include "volio/engine/gate.h"
@@ -24,15 +25,9 @@ static const struct volume_ops *volume_ops(const struct volume *volume)
 	return volume->group->iod->volume_ops;
 }
 
-/* A call whose end is a part of a gather. */
-struct volume_call {
-	struct lane_call call;
-	struct gather *gather; /* may be NULL */
-};
-
 static void volume_call_done(struct lane_call *call)
 {
-	struct gather *gather = ((struct volume_call *)call)->gather;
+	struct gather *gather = call->ctx;
 	int result = call->result;
 
 	free(call);
@@ -41,40 +36,33 @@ static void volume_call_done(struct lane_call *call)
 	}
 }
 
-static void volume_call_init(struct volume *volume, struct lane_call *call,
-			     void (*run)(struct lane_call *call),
-			     void (*done)(struct lane_call *call))
+void volume_send(const struct volume *volume, struct lane_call *call, void (*run)(struct lane_call *call),
+		 void (*done)(struct lane_call *call))
 {
 	call->lane = volume->vio->lane;
 	call->vio = volume->vio;
 	call->run = run;
 	call->done = done;
+	lane_call_send(call);
 }
 
-/* Control calls need little memory; without it the daemon cannot keep its promises: it ends. */
-static void *volume_alloc(size_t size)
+void volume_send_once(struct volume *volume, struct lane_call *call, void (*run)(struct lane_call *call), struct gather *gather)
 {
-	void *memory = calloc(1, size);
-
-	if (memory == NULL) {
-		log_bug("out of memory");
+	call->ctx = gather;
+	if (gather != NULL) {
+		gather_add(gather);
 	}
-	return memory;
+	volume_send(volume, call, run, volume_call_done);
 }
 
 static void volume_call(struct volume *volume, void (*run)(struct lane_call *call), uint32_t bits,
 			int result, struct gather *gather)
 {
-	struct volume_call *call = volume_alloc(sizeof(*call));
+	struct lane_call *call = record_alloc(1, sizeof(*call));
 
-	volume_call_init(volume, &call->call, run, volume_call_done);
-	call->call.bits = bits;
-	call->call.result = result;
-	call->gather = gather;
-	if (gather != NULL) {
-		gather_add(gather);
-	}
-	lane_call_send(&call->call);
+	call->bits = bits;
+	call->result = result;
+	volume_send_once(volume, call, run, gather);
 }
 
 struct volume_clean {
@@ -115,8 +103,7 @@ static void volume_clean_saved(struct gather *saved)
 		volume_clean_end(&clean->clean.call);
 		return;
 	}
-	volume_call_init(volume, &clean->clean.call, vio_run_clean, volume_clean_end);
-	lane_call_send(&clean->clean.call);
+	volume_send(volume, &clean->clean.call, vio_run_clean, volume_clean_end);
 }
 
 static void volume_clean_save(struct lane_call *call)
@@ -130,7 +117,7 @@ static void volume_clean_save(struct lane_call *call)
 
 static struct volume_clean *volume_clean_new(struct volume *volume, struct gather *gather)
 {
-	struct volume_clean *clean = volume_alloc(sizeof(*clean));
+	struct volume_clean *clean = record_alloc(1, sizeof(*clean));
 
 	clean->volume = volume;
 	clean->gather = gather;
@@ -148,8 +135,7 @@ static void volume_clean_by(struct volume *volume, void (*run)(struct lane_call 
 		done = volume_clean_save;
 		volume_busy_begin(volume);
 	}
-	volume_call_init(volume, &clean->clean.call, run, done);
-	lane_call_send(&clean->clean.call);
+	volume_send(volume, &clean->clean.call, run, done);
 }
 
 void volume_clean(struct volume *volume, struct gather *gather)
@@ -178,8 +164,7 @@ void volume_clear_marks(struct volume *volume, struct gather *gather)
 	if (volume->conf->logs > 0 && volume->maps_ready && !volume_reads_maps(volume)) {
 		struct volume_clean *clean = volume_clean_new(volume, gather);
 
-		volume_call_init(volume, &clean->clean.call, vio_run_clean, volume_saved);
-		lane_call_send(&clean->clean.call);
+		volume_send(volume, &clean->clean.call, vio_run_clean, volume_saved);
 	}
 }
 
@@ -431,7 +416,7 @@ static void volume_end_clean(struct gather *part)
 
 void volume_remove(struct volume *volume, bool clean, int error, struct gather *gather)
 {
-	struct volume_end *end = volume_alloc(sizeof(*end));
+	struct volume_end *end = record_alloc(1, sizeof(*end));
 
 	assert(!volume_is_leaving(volume));
 	volume->removal = clean ? REMOVAL_CLEAN : REMOVAL_FAILS;
@@ -486,7 +471,7 @@ void volume_map_write_end(struct volume *volume)
 void volume_map_wait(struct volume *volume, struct gather *gather)
 {
 	if (volume->map_writes > 0) {
-		struct volume_waiter *waiter = volume_alloc(sizeof(*waiter));
+		struct volume_waiter *waiter = record_alloc(1, sizeof(*waiter));
 
 		waiter->gather = gather;
 		gather_add(gather);
@@ -585,12 +570,11 @@ static void volume_slow_done(struct lane_call *call)
 
 void volume_slowest(struct volume *volume, void (*done)(void *ctx, const char *text), void *ctx)
 {
-	struct volume_slow *ask = volume_alloc(sizeof(*ask));
+	struct volume_slow *ask = record_alloc(1, sizeof(*ask));
 
-	volume_call_init(volume, &ask->slow.call, gate_run_slowest, volume_slow_done);
 	ask->done = done;
 	ask->ctx = ctx;
-	lane_call_send(&ask->slow.call);
+	volume_send(volume, &ask->slow.call, gate_run_slowest, volume_slow_done);
 }
 
 /* ---- another configuration ---- */
@@ -664,25 +648,24 @@ static void volume_applied(struct lane_call *call)
 void volume_apply(struct volume *volume, struct volconf *conf, uint64_t *map,
 		  struct gather *gather)
 {
-	struct volume_change *change = volume_alloc(sizeof(*change));
+	struct volume_change *change = record_alloc(1, sizeof(*change));
 
-	volume_call_init(volume, &change->apply.call, vio_run_apply, volume_applied);
 	volconf_take_counters(conf, volume->conf);
 	change->apply.conf = conf;
 	change->apply.logs_changed = !volconf_logs_are_same(volume->conf, conf);
+	volume->spoilt_log = volconf_plex(conf, volume->spoilt_log) != NULL ? volume->spoilt_log : 0;
 	change->apply.renews_log = reshape_renews_log(volume->conf, conf);
-	if (reshape_is_of_regions(volume->conf, conf) &&
-	    stuck_init(&change->apply.stuck, conf->regions) != 0) {
-		log_bug("out of memory");
+	if (reshape_is_of_regions(volume->conf, conf)) {
+		stuck_init(&change->apply.stuck, conf->regions);
 	}
 	if (conf->layered && !volume->conf->layered) {
-		change->apply.column = volume_alloc(VX_SUBDISKS_MAX * sizeof(struct vio *));
+		change->apply.column = record_alloc(1, VX_SUBDISKS_MAX * sizeof(struct vio *));
 	}
 	change->volume = volume;
 	change->map = map;
 	change->gather = gather;
 	gather_add(gather);
-	lane_call_send(&change->apply.call);
+	volume_send(volume, &change->apply.call, vio_run_apply, volume_applied);
 }
 
 uint32_t volume_block(const struct volume *volume)

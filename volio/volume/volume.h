@@ -123,6 +123,7 @@ struct volume {
 	struct iod_group *group;
 	struct volconf *conf;
 	struct vio *vio;
+	uint64_t spoilt_log;	  /* V243: the log that has lost its content, or 0 */
 	uint64_t blind_ms;	  /* the same as the next, because this node reaches no plex */
 	uint64_t fails_writes_ms; /* V37: until then it may fail this node's writes without trying them */
 	uint32_t holds;	       /* enum vio_hold: sent to the lane */
@@ -246,6 +247,11 @@ void volume_slowest(struct volume *volume, void (*done)(void *ctx, const char *t
 /* Something in a worker or lane uses the volume: it cannot end before. Paired. */
 void volume_busy_begin(struct volume *volume);
 void volume_busy_end(struct volume *volume);
+/* Has the volume's I/O thread run the call (lane.h). The caller sets its arguments. */
+void volume_send(const struct volume *volume, struct lane_call *call, void (*run)(struct lane_call *call),
+		 void (*done)(struct lane_call *call));
+/* The same for a call from record_alloc(), which is then freed. Its result goes to the gather, if there is one. */
+void volume_send_once(struct volume *volume, struct lane_call *call, void (*run)(struct lane_call *call), struct gather *gather);
 
 /* A worker writes its recovery map on disk. Paired. Who changes the log otherwise waits for the end, of a volume that
  * is held and drained (V36). */

@@ -133,17 +133,10 @@ static void maps_give(struct maps_read *read)
 	maps->keep_log = !read->first;
 	maps->recover = NULL;
 	if (regions > 0) {
-		maps->recover = malloc(size);
-		if (maps->recover == NULL) {
-			log_bug("out of memory");
-		}
+		maps->recover = record_alloc(1, size);
 		memcpy(maps->recover, volume->map, size);
 	}
-	maps->call.lane = volume->vio->lane;
-	maps->call.vio = volume->vio;
-	maps->call.run = vio_run_maps;
-	maps->call.done = maps_given;
-	lane_call_send(&maps->call);
+	volume_send(volume, &maps->call, vio_run_maps, maps_given);
 }
 
 static void maps_plan_retry(struct volume *volume);
@@ -254,7 +247,7 @@ static void maps_done(struct worker_job *job)
 static void maps_alloc(struct maps_read *read)
 {
 	const struct volconf *conf = read->conf;
-	bool in_log = stale_is_in_log(&read->volume->stale), failed;
+	bool in_log = stale_is_in_log(&read->volume->stale);
 
 	if (in_log && volconf_has_maps(conf)) {
 		read->generation = record_alloc(conf->regions, sizeof(*read->generation));
@@ -263,22 +256,15 @@ static void maps_alloc(struct maps_read *read)
 	read->recover = bits_new(conf->regions);
 	read->active = bits_new(conf->regions);
 	read->lacking = in_log ? bits_new(conf->regions) : NULL;
-	failed = changes_init(&read->changes, conf->regions) != 0;
-	if (failed || read->recover == NULL || read->active == NULL ||
-	    (in_log && read->lacking == NULL)) {
-		log_bug("out of memory");
-	}
+	changes_init(&read->changes, conf->regions);
 	read->changes.since = conf->since;
 }
 
 void volume_read_maps(struct volume *volume, bool full, struct gather *gather)
 {
-	struct maps_read *read = calloc(1, sizeof(*read));
+	struct maps_read *read = record_alloc(1, sizeof(*read));
 	const struct volconf *conf = volume->conf;
 
-	if (read == NULL) {
-		log_bug("out of memory");
-	}
 	gather_add(gather);
 	volume_busy_begin(volume);
 	volume->map_read = MAP_READ_RUNS;
@@ -321,23 +307,16 @@ static void volume_map_set(struct lane_call *call)
 static void volume_replace_map(struct volume *volume, uint64_t *map)
 {
 	size_t size = bits_words(volume->conf->regions) * sizeof(uint64_t);
-	struct vio_maps *maps = calloc(1, sizeof(*maps));
-	uint64_t *copy = malloc(size);
+	struct vio_maps *maps = record_alloc(1, sizeof(*maps));
+	uint64_t *copy = record_alloc(1, size);
 
-	if (maps == NULL || copy == NULL) {
-		log_bug("out of memory");
-	}
 	memcpy(copy, map, size);
 	free(volume->map);
 	volume->map = map;
 	volume->window = volume->window != WINDOW_CLOSED ? WINDOW_RECOVERS : WINDOW_CLOSED;
 	maps->keep_log = true;
 	maps->recover = copy;
-	maps->call.lane = volume->vio->lane;
-	maps->call.vio = volume->vio;
-	maps->call.run = vio_run_maps;
-	maps->call.done = volume_map_set;
-	lane_call_send(&maps->call);
+	volume_send(volume, &maps->call, vio_run_maps, volume_map_set);
 }
 
 void volume_set_map(struct volume *volume, uint64_t *map)
@@ -350,9 +329,6 @@ void volume_set_map_full(struct volume *volume)
 {
 	uint64_t *map = bits_new(volume->conf->regions);
 
-	if (map == NULL) {
-		log_bug("out of memory");
-	}
 	bits_put_all(map, volume->conf->regions, true);
 	volume_set_map(volume, map);
 }
@@ -361,9 +337,6 @@ void volume_or_map(struct volume *volume, const uint64_t *map)
 {
 	uint64_t *all = bits_new(volume->conf->regions);
 
-	if (all == NULL) {
-		log_bug("out of memory");
-	}
 	bits_or(all, volume->map, volume->conf->regions);
 	bits_or(all, map, volume->conf->regions);
 	fine_map_add_regions(&volume->fine, map, volume->conf->regions);
@@ -388,11 +361,8 @@ static bool differs_may_heal(const struct volume *volume)
 void volume_clear_map(struct volume *volume, uint32_t first, uint32_t last, bool healed)
 {
 	uint64_t *told = healed ? volume->differs.told : NULL;
-	struct vio_clear *clear = calloc(1, sizeof(*clear));
+	struct vio_clear *clear = record_alloc(1, sizeof(*clear));
 
-	if (clear == NULL) {
-		log_bug("out of memory");
-	}
 	for (uint32_t region = first; region <= last && region < volume->conf->regions; region++) {
 		if (volume->map != NULL) {
 			bits_put(volume->map, region, false);
@@ -409,40 +379,14 @@ void volume_clear_map(struct volume *volume, uint32_t first, uint32_t last, bool
 	clear->call.ctx = volume;
 	clear->first = first;
 	clear->last = last;
-	clear->call.lane = volume->vio->lane;
-	clear->call.vio = volume->vio;
-	clear->call.run = vio_run_clear;
-	clear->call.done = volume_clear_done;
-	lane_call_send(&clear->call);
-}
-
-struct volume_window {
-	struct vio_window window;
-	struct gather *gather;
-};
-
-static void volume_window_done(struct lane_call *call)
-{
-	struct gather *gather = ((struct volume_window *)call)->gather;
-	int result = call->result;
-
-	free(call);
-	if (gather != NULL) {
-		gather_end(gather, result, NULL);
-	}
+	volume_send(volume, &clear->call, vio_run_clear, volume_clear_done);
 }
 
 void volume_set_window(struct volume *volume, uint64_t offset, uint64_t length,
 		       struct gather *gather)
 {
-	struct volume_window *window = calloc(1, sizeof(*window));
+	struct vio_window *window = record_alloc(1, sizeof(*window));
 
-	if (window == NULL) {
-		log_bug("out of memory");
-	}
-	if (gather != NULL) {
-		gather_add(gather);
-	}
 	if (volume->window == WINDOW_RECOVERS) {
 		volume->window_ms = clock_ms();
 	}
@@ -453,12 +397,7 @@ void volume_set_window(struct volume *volume, uint64_t offset, uint64_t length,
 	} else {
 		volume->window = WINDOW_OPEN;
 	}
-	window->gather = gather;
-	window->window.start = offset;
-	window->window.end = offset + length;
-	window->window.call.lane = volume->vio->lane;
-	window->window.call.vio = volume->vio;
-	window->window.call.run = vio_run_window;
-	window->window.call.done = volume_window_done;
-	lane_call_send(&window->window.call);
+	window->start = offset;
+	window->end = offset + length;
+	volume_send_once(volume, &window->call, vio_run_window, gather);
 }

@@ -39,14 +39,10 @@ int message_add(Vx__Reply *reply, const char *tool, enum vx_message_id id, ...)
 {
 	const struct message_row *row = message_find(id);
 	Vx__Message *message = record_alloc(1, sizeof(*message));
-	Vx__Message **list = realloc(reply->message, (reply->n_message + 1) * sizeof(*list));
 	char text[VX_REASON_MAX];
 	va_list args;
 
 	assert(row != NULL);
-	if (list == NULL) {
-		abort();
-	}
 	va_start(args, id);
 	vsnprintf(text, sizeof(text), row->format, args);
 	va_end(args);
@@ -55,8 +51,7 @@ int message_add(Vx__Reply *reply, const char *tool, enum vx_message_id id, ...)
 	message->number = (uint32_t)id;
 	proto_string_set(&message->text, text);
 	proto_string_set(&message->tool, tool);
-	list[reply->n_message++] = message;
-	reply->message = list;
+	PROTO_ADD(reply->message, reply->n_message, message);
 	reply->exit_code = vx_exit_code(row->error);
 	return row->error;
 }

@@ -22,8 +22,6 @@
 	  "was interrupted; an import of both groups ends that move") \
 	X(RESCUE_REFUSED, 2310, ERROR, INVAL, "Volume %s: is not copied: %s") \
 	X(RESCUE_OUTDATED, 2311, WARNING, STALE, "Plex %s: is %s, so the copy may have old data, or a mixture of old and new") \
-	X(RESCUE_BLANK, 2312, WARNING, INVAL, "Volume %s: was still being zeroed, so the copy may have old bytes of the disks " \
-	  "where nothing has read or written the volume") \
 	X(RESCUE_TARGET, 2313, ERROR, INVAL, "Target %s: is not written: %s") \
 	X(RESCUE_WRITE, 2314, ERROR, DISKIO, "Target %s: the copy is incomplete, because it cannot be written: %s") \
 	X(RESCUE_LOST_RANGE, 2315, WARNING, DISKIO, "Volume %s: no mirror can supply the %llu sectors from sector %llu on") \

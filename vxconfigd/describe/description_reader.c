@@ -457,10 +457,7 @@ int reader_end(struct description_reader *reader, int error, Vx__Description **o
 	} else if (error == 0) {
 		error = reader_end_record(reader) ?: reader_join(reader);
 	}
-	for (size_t i = 0; i < reader->member_count; i++) {
-		proto_free(reader->member[i]);
-	}
-	free(reader->member);
+	proto_free_list(reader->member, reader->member_count);
 	if (error != 0) {
 		proto_free(reader->description);
 		return error;

@@ -20,7 +20,7 @@
 
 struct disk *disk_alloc(const char *path)
 {
-	struct disk *disk = calloc(1, sizeof(*disk));
+	struct disk *disk = record_alloc(1, sizeof(*disk));
 	const char *slash = strrchr(path, '/'), *device = slash != NULL ? slash + 1 : path;
 	char name[REMOTE_PATH_SIZE];
 	struct remote_path remote;
@@ -29,9 +29,8 @@ struct disk *disk_alloc(const char *path)
 		snprintf(name, sizeof(name), "%s_%s", remote.node, remote.device);
 		device = name;
 	}
-	if (disk == NULL || (disk->path = strdup(path)) == NULL || (disk->device = strdup(device)) == NULL) {
-		abort();
-	}
+	disk->path = proto_string(path);
+	disk->device = proto_string(device);
 	return disk;
 }
 

@@ -134,11 +134,8 @@ bool disk_heartbeat_is_busy(const struct disk_heartbeat *writer)
 static void beat_run(struct worker_job *job)
 {
 	struct disk_heartbeat *writer = (struct disk_heartbeat *)job;
-	uint8_t *blocks = aligned_alloc(VX_BLOCK, (size_t)HEAD_BLOCKS * VX_BLOCK);
+	uint8_t *blocks = block_alloc((size_t)HEAD_BLOCKS * VX_BLOCK);
 
-	if (blocks == NULL) {
-		abort();
-	}
 	if (writer->reopen) {
 		close_run(job);
 		writer->reopen = false;

@@ -6,7 +6,6 @@
 #include <fcntl.h>
 #include <linux/fs.h>
 #include <linux/stat.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -25,17 +24,6 @@
 #define IO_AGAIN_MAX 100
 #define IO_AGAIN_US 10000
 
-__attribute__((format(printf, 3, 4))) static int io_fail(char *out_reason, int error,
-							   const char *format, ...)
-{
-	va_list args;
-
-	va_start(args, format);
-	vsnprintf(out_reason, VX_REASON_MAX, format, args);
-	va_end(args);
-	return error;
-}
-
 static uint32_t io_file_sector_bytes(int fd)
 {
 	struct statx status;
@@ -52,10 +40,10 @@ static int io_identify(struct disk_io *io, const char *udid, char *out_reason)
 	int rc = io->remote != NULL ? 0 : udid_of_fd(io->fd, io->udid);
 
 	if (rc != 0) {
-		return io_fail(out_reason, rc, "cannot be identified: %s", vx_strerror(rc));
+		return vx_fail(out_reason, rc, "cannot be identified: %s", vx_strerror(rc));
 	}
 	if (udid[0] != '\0' && strcmp(udid, io->udid) != 0) {
-		return io_fail(out_reason, -ENXIO, "is another device now (%s, was %s)", io->udid, udid);
+		return vx_fail(out_reason, -ENXIO, "is another device now (%s, was %s)", io->udid, udid);
 	}
 	return 0;
 }
@@ -69,7 +57,7 @@ static int io_examine(struct disk_io *io, enum disk_io_mode mode, char *out_reas
 	char dir[PATH_MAX];
 
 	if (fstat(io->fd, &stat) != 0) {
-		return io_fail(out_reason, -errno, "%s", vx_strerror(-errno));
+		return vx_fail(out_reason, -errno, "%s", vx_strerror(-errno));
 	}
 	if (S_ISREG(stat.st_mode)) {
 		io->len = (uint64_t)stat.st_size / VX_SECTOR;
@@ -77,18 +65,18 @@ static int io_examine(struct disk_io *io, enum disk_io_mode mode, char *out_reas
 		return 0;
 	}
 	if (!S_ISBLK(stat.st_mode)) {
-		return io_fail(out_reason, -EINVAL, "is neither a block device nor a file");
+		return vx_fail(out_reason, -EINVAL, "is neither a block device nor a file");
 	}
 	if (ioctl(io->fd, BLKGETSIZE64, &bytes) != 0 || ioctl(io->fd, BLKSSZGET, &sector) != 0 ||
 	    ioctl(io->fd, BLKROGET, &read_only) != 0) {
-		return io_fail(out_reason, -errno, "cannot tell its size: %s", vx_strerror(-errno));
+		return vx_fail(out_reason, -errno, "cannot tell its size: %s", vx_strerror(-errno));
 	}
 	if (sector > VX_BLOCK) {
-		return io_fail(out_reason, -EINVAL, "has sectors of %d bytes, at most %d work", sector,
+		return vx_fail(out_reason, -EINVAL, "has sectors of %d bytes, at most %d work", sector,
 			       VX_BLOCK);
 	}
 	if (read_only != 0 && mode != DISK_IO_READ) {
-		return io_fail(out_reason, -EROFS, "is read-only");
+		return vx_fail(out_reason, -EROFS, "is read-only");
 	}
 	io->len = bytes / VX_SECTOR;
 	io->sector_bytes = (uint32_t)sector;
@@ -120,7 +108,7 @@ static int io_open_local(struct disk_io *io, const char *path, enum disk_io_mode
 	if (io->fd < 0) {
 		int rc = -errno;
 
-		return io_fail(out_reason, rc, "cannot be opened: %s%s", vx_strerror(rc),
+		return vx_fail(out_reason, rc, "cannot be opened: %s%s", vx_strerror(rc),
 			       rc == -EBUSY ? " (mounted, or used by another subsystem)" : "");
 	}
 	return io_examine(io, mode, out_reason);
@@ -133,13 +121,13 @@ static int io_open_remote(struct disk_io *io, const char *path, enum disk_io_mod
 		struct remote_path remote = { .node = "" };
 
 		(void)remote_path_parse(path, &remote);
-		return io_fail(out_reason, -EBUSY, "is exported by node %s, so type the command there and not here",
+		return vx_fail(out_reason, -EBUSY, "is exported by node %s, so type the command there and not here",
 			       remote.node);
 	}
 
 	int rc = disk_remote_open(path, io);
 
-	return rc == 0 ? 0 : io_fail(out_reason, rc, "cannot be reached through vxiod: %s", vx_strerror(rc));
+	return rc == 0 ? 0 : vx_fail(out_reason, rc, "cannot be reached through vxiod: %s", vx_strerror(rc));
 }
 
 int disk_io_open(const char *path, const char *udid, enum disk_io_mode mode, struct disk_io **out_io,
@@ -149,7 +137,7 @@ int disk_io_open(const char *path, const char *udid, enum disk_io_mode mode, str
 	int rc;
 
 	if (io == NULL) {
-		return io_fail(out_reason, -ENOMEM, "%s", vx_strerror(-ENOMEM));
+		return vx_fail(out_reason, -ENOMEM, "%s", vx_strerror(-ENOMEM));
 	}
 	io->writable = mode != DISK_IO_READ;
 	rc = path_is_remote(path) ? io_open_remote(io, path, mode, out_reason) : io_open_local(io, path, mode, out_reason);
@@ -182,16 +170,16 @@ static bool io_retries(unsigned int *tries)
 	return errno == EINTR;
 }
 
-static int io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out)
+static int io_transfer(struct disk_io *io, uint64_t offset, size_t length, uint8_t *data, bool writes)
 {
-	size_t length = blocks * VX_BLOCK, done = 0;
 	unsigned int tries = 0;
 
 	if (io->remote != NULL) {
-		return disk_remote_read(io, block * VX_BLOCK, length, out);
+		return writes ? disk_remote_write(io, offset, length, data) : disk_remote_read(io, offset, length, data);
 	}
-	while (done < length) {
-		ssize_t rc = pread(io->fd, out + done, length - done, (off_t)(block * VX_BLOCK + done));
+	for (size_t done = 0; done < length;) {
+		ssize_t rc = writes ? pwrite(io->fd, data + done, length - done, (off_t)(offset + done)) :
+				      pread(io->fd, data + done, length - done, (off_t)(offset + done));
 
 		if (rc < 0 && io_retries(&tries)) {
 			continue;
@@ -203,6 +191,11 @@ static int io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *o
 		worker_note_progress();
 	}
 	return 0;
+}
+
+static int io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out)
+{
+	return io_transfer(io, block * VX_BLOCK, blocks * VX_BLOCK, out, false);
 }
 
 /* D3: an unreadable block of the label counts as damaged, if the other one is valid. */
@@ -235,25 +228,7 @@ int disk_io_read(struct disk_io *io, uint64_t block, size_t blocks, uint8_t *out
 
 int disk_io_write(struct disk_io *io, uint64_t block, size_t blocks, const uint8_t *data)
 {
-	size_t length = blocks * VX_BLOCK, done = 0;
-	unsigned int tries = 0;
-
-	if (io->remote != NULL) {
-		return disk_remote_write(io, block * VX_BLOCK, length, data);
-	}
-	while (done < length) {
-		ssize_t rc = pwrite(io->fd, data + done, length - done, (off_t)(block * VX_BLOCK + done));
-
-		if (rc < 0 && io_retries(&tries)) {
-			continue;
-		}
-		if (rc <= 0) {
-			return rc == 0 ? -EIO : -errno;
-		}
-		done += (size_t)rc;
-		worker_note_progress();
-	}
-	return 0;
+	return io_transfer(io, block * VX_BLOCK, blocks * VX_BLOCK, (uint8_t *)data, true);
 }
 
 int disk_io_punch(struct disk_io *io, uint64_t block, size_t blocks)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/errors.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/disk/disk_set.h"
 
@@ -142,11 +143,8 @@ static void probe_start(void *ctx)
 void disk_probe(struct disk_set *set, const char *const *diskid, size_t count,
 		void (*done)(void *ctx, int error, const char *diskid, const char *reason), void *ctx)
 {
-	struct probe *probe = calloc(1, sizeof(*probe) + count * sizeof(probe->disk[0]));
+	struct probe *probe = record_alloc(1, sizeof(*probe) + count * sizeof(probe->disk[0]));
 
-	if (probe == NULL) {
-		abort();
-	}
 	probe->set = set;
 	probe->done = done;
 	probe->ctx = ctx;

@@ -102,10 +102,7 @@ static void label_read_run(struct worker_job *job)
 		disk_fail(disk, -EINVAL, "is a volume of vxha, or lies on one");
 		return;
 	}
-	blocks = aligned_alloc(VX_BLOCK, (size_t)HEAD_BLOCKS * VX_BLOCK);
-	if (blocks == NULL) {
-		abort();
-	}
+	blocks = block_alloc((size_t)HEAD_BLOCKS * VX_BLOCK);
 	label_read_open(disk, &io);
 	if (io != NULL && disk->error == 0 && label_read_identify(disk, io)) {
 		disk->len = io->len;
@@ -192,10 +189,7 @@ struct label_read *label_read_start(struct disk_set *set, const char *path, size
 			return NULL;
 		}
 	}
-	read = calloc(1, sizeof(*read));
-	if (read == NULL) {
-		abort();
-	}
+	read = record_alloc(1, sizeof(*read));
 	read->job.run = label_read_run;
 	read->job.done = label_read_done;
 	read->set = set;

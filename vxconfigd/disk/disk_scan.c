@@ -404,11 +404,8 @@ void disk_scan(struct disk_set *set, void (*done)(void *ctx), void *ctx)
 	struct glob_job *job;
 
 	if (done != NULL) {
-		struct scan_waiter *waiter = calloc(1, sizeof(*waiter));
+		struct scan_waiter *waiter = record_alloc(1, sizeof(*waiter));
 
-		if (waiter == NULL) {
-			abort();
-		}
 		waiter->done = done;
 		waiter->ctx = ctx;
 		if (set->scanning) {
@@ -430,10 +427,7 @@ void disk_scan(struct disk_set *set, void (*done)(void *ctx), void *ctx)
 	set->scanning = true;
 	set->contents = set->contents_next;
 	set->contents_next = false;
-	job = calloc(1, sizeof(*job));
-	if (job == NULL) {
-		abort();
-	}
+	job = record_alloc(1, sizeof(*job));
 	job->job.run = glob_run;
 	job->job.done = glob_done;
 	job->set = set;

@@ -368,10 +368,7 @@ static void write_run(struct worker_job *job)
 		write_fail(write, rc, "%s", reason);
 		return;
 	}
-	data = aligned_alloc(VX_BLOCK, DISK_SIGNATURE_BYTES);
-	if (data == NULL) {
-		abort();
-	}
+	data = block_alloc(DISK_SIGNATURE_BYTES);
 	if (write->setup && write->priv_len == DISK_UNSETUP) {
 		unsetup_run(write, io, data);
 	} else if (write->setup) {
@@ -440,11 +437,8 @@ static struct label_batch *batch_create(size_t count,
 					void (*done)(void *ctx, int error, const char *reason),
 					void *ctx)
 {
-	struct label_batch *batch = calloc(1, sizeof(*batch));
+	struct label_batch *batch = record_alloc(1, sizeof(*batch));
 
-	if (batch == NULL) {
-		abort();
-	}
 	batch->done = done;
 	batch->ctx = ctx;
 	batch->missing = count;
@@ -455,12 +449,10 @@ static struct label_batch *batch_create(size_t count,
 static struct label_write *write_create(struct disk_set *set, struct label_batch *batch,
 					const struct disk *disk, const char *name)
 {
-	struct label_write *write = calloc(1, sizeof(*write));
+	struct label_write *write = record_alloc(1, sizeof(*write));
 
-	if (write == NULL || (write->device = strdup(disk != NULL ? disk->device : name)) == NULL ||
-	    (write->path = strdup(disk != NULL ? disk->path : "")) == NULL) {
-		abort();
-	}
+	write->device = proto_string(disk != NULL ? disk->device : name);
+	write->path = proto_string(disk != NULL ? disk->path : "");
 	write->target = proto_string(disk != NULL && disk->target != NULL ? disk->target : write->path);
 	if (disk != NULL) {
 		const struct identity_policy policy = disk_set_policy(set);

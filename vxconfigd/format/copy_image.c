@@ -4,7 +4,6 @@
 
 #include <assert.h>
 #include <errno.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +12,7 @@
 #include "base/format/disk_lease.h"
 #include "base/errors.h"
 #include "base/mutant.h"
+#include "base/proto.h"
 
 #define RESERVE_BLOCKS 32 /* D59: the least, of each body and of the journal */
 
@@ -256,17 +256,6 @@ static int image_journal(struct copy_image *image, const struct copy_reader *rea
 	return rc < 0 ? rc : 0;
 }
 
-__attribute__((format(printf, 3, 4))) static int image_fail(char *out_reason, int error,
-							      const char *format, ...)
-{
-	va_list args;
-
-	va_start(args, format);
-	vsnprintf(out_reason, VX_REASON_MAX, format, args);
-	va_end(args);
-	return error;
-}
-
 static int image_label(struct copy_image *image, const struct copy_reader *reader, const char *dgid,
 		       const char *diskid, uint8_t *blocks, char *out_reason)
 {
@@ -274,7 +263,7 @@ static int image_label(struct copy_image *image, const struct copy_reader *reade
 	int rc = reader->read(reader->ctx, 0, HEAD_BLOCKS, blocks);
 
 	if (rc != 0) {
-		return image_fail(out_reason, rc, "cannot read the label and the headers: %s", vx_strerror(rc));
+		return vx_fail(out_reason, rc, "cannot read the label and the headers: %s", vx_strerror(rc));
 	}
 	rc = disk_label_pick(blocks, &image->label, &turn, out_reason);
 	if (rc == -VX_E_NOTFOUND) {
@@ -284,11 +273,11 @@ static int image_label(struct copy_image *image, const struct copy_reader *reade
 		return rc;
 	}
 	if (strcmp(image->label.diskid, diskid) != 0) {
-		return image_fail(out_reason, -VX_E_NODISK, "is another disk now (id %s)",
+		return vx_fail(out_reason, -VX_E_NODISK, "is another disk now (id %s)",
 				  image->label.diskid);
 	}
 	if (image->label.dgid[0] != '\0' && strcmp(image->label.dgid, dgid) != 0) {
-		return image_fail(out_reason, -VX_E_NODISK, "belongs to disk group %s (id %s)",
+		return vx_fail(out_reason, -VX_E_NODISK, "belongs to disk group %s (id %s)",
 				  image->label.group, image->label.dgid);
 	}
 	snprintf(image->place.diskid, sizeof(image->place.diskid), "%s", diskid);
@@ -329,9 +318,9 @@ static int image_content(struct copy_image *image, const struct copy_reader *rea
 		rc = image_journal(image, reader);
 	}
 	if (rc == -VX_E_VERSION) {
-		return image_fail(out_reason, rc, "%s written by a newer version of vxha", what);
+		return vx_fail(out_reason, rc, "%s written by a newer version of vxha", what);
 	}
-	return rc == 0 ? 0 : image_fail(out_reason, rc, "cannot read the %s: %s", what, vx_strerror(rc));
+	return rc == 0 ? 0 : vx_fail(out_reason, rc, "cannot read the %s: %s", what, vx_strerror(rc));
 }
 
 /* D21: reads through the reader of a disk, and gives damaged blocks for those that a disk with a readable label cannot read. */
@@ -377,7 +366,7 @@ int copy_image_read(const struct copy_reader *reader, const char *dgid, const ch
 	int rc = -ENOMEM;
 
 	if (image == NULL || blocks == NULL) {
-		image_fail(out_reason, rc, "%s", vx_strerror(rc));
+		vx_fail(out_reason, rc, "%s", vx_strerror(rc));
 	} else {
 		image->place.slot = COPY_NO_SLOT;
 		rc = image_label(image, reader, dgid, diskid, blocks, out_reason);
@@ -415,9 +404,7 @@ void copy_image_free(struct copy_image *image)
 		free(image->change[i].data);
 	}
 	free(image->change);
-	if (image->body != NULL) {
-		vx__checkpoint__free_unpacked(image->body, NULL);
-	}
+	proto_free(image->body);
 	free(image);
 }
 

@@ -3,7 +3,6 @@
 #include "vxconfigd/format/disk_label.h"
 
 #include <assert.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -32,24 +31,13 @@ bool disk_label_has_guard(const uint8_t *block)
 	return memcmp(block + GUARD_OFFSET, guard, sizeof(guard)) == 0;
 }
 
-__attribute__((format(printf, 3, 4))) static int label_fail(char *out_reason, int error,
-							      const char *format, ...)
-{
-	va_list args;
-
-	va_start(args, format);
-	vsnprintf(out_reason, VX_REASON_MAX, format, args);
-	va_end(args);
-	return error;
-}
-
 int disk_label_geometry(uint64_t len, uint64_t priv_len, struct disk_label *out_label,
 			char *out_reason)
 {
 	struct private_layout layout;
 
 	if (private_layout_make(priv_len, &layout) != 0) {
-		return label_fail(out_reason, -VX_E_INVAL,
+		return vx_fail(out_reason, -VX_E_INVAL,
 				  "a private region has %d to %d sectors, a multiple of %d: not %llu",
 				  VX_PRIV_LEN_MIN, VX_PRIV_LEN_MAX, SECTORS_PER_BLOCK,
 				  (unsigned long long)priv_len);
@@ -58,13 +46,13 @@ int disk_label_geometry(uint64_t len, uint64_t priv_len, struct disk_label *out_
 	uint64_t pub_offset = (priv_len + PUBLIC_ALIGN - 1) / PUBLIC_ALIGN * PUBLIC_ALIGN;
 
 	if (len < pub_offset + PUBLIC_MIN) {
-		return label_fail(out_reason, -VX_E_NOSPACE,
+		return vx_fail(out_reason, -VX_E_NOSPACE,
 				  "too small: %llu sectors, with a private region of %llu at least %llu are needed",
 				  (unsigned long long)len, (unsigned long long)priv_len,
 				  (unsigned long long)(pub_offset + PUBLIC_MIN));
 	}
 	if (len > VX_SECTORS_MAX) {
-		return label_fail(out_reason, -VX_E_INVAL, "too large: %llu sectors",
+		return vx_fail(out_reason, -VX_E_INVAL, "too large: %llu sectors",
 				  (unsigned long long)len);
 	}
 	out_label->len = len;
@@ -141,13 +129,13 @@ int disk_label_decode(const uint8_t *block, struct disk_label *out_label, uint64
 	int rc = block_open(BLOCK_LABEL, block, VX_BLOCK, &head, &cursor);
 
 	if (rc == -VX_E_NOTFOUND) {
-		return label_fail(out_reason, rc, "not initialised for vxha");
+		return vx_fail(out_reason, rc, "not initialised for vxha");
 	}
 	if (rc == -VX_E_VERSION) {
-		return label_fail(out_reason, rc, "label written by a newer version of vxha");
+		return vx_fail(out_reason, rc, "label written by a newer version of vxha");
 	}
 	if (rc != 0) {
-		return label_fail(out_reason, rc, "label is damaged (checksum)");
+		return vx_fail(out_reason, rc, "label is damaged (checksum)");
 	}
 
 	struct disk_label label = { 0 };
@@ -194,7 +182,7 @@ int disk_label_decode(const uint8_t *block, struct disk_label *out_label, uint64
 	cursor_get_zero(&cursor, VX_BLOCK);
 	if (cursor.bad || (!cursor.newer && (flags & ~LABEL_FLAGS) != 0) ||
 	    !label_sane(&label)) {
-		return label_fail(out_reason, -VX_E_CORRUPT, "label makes no sense");
+		return vx_fail(out_reason, -VX_E_CORRUPT, "label makes no sense");
 	}
 	*out_label = label;
 	*out_sequence = head.sequence;
@@ -219,18 +207,18 @@ int disk_label_pick(const uint8_t *blocks, struct disk_label *out_label,
 	*out_turn = (struct disk_label_turn){ .first = 1 - best, .sequence = sequence[best] + 1 };
 	for (size_t i = 0; i < LABEL_BLOCKS; i++) {
 		if (rc[i] == -VX_E_VERSION) {
-			return label_fail(out_reason, rc[i], "%s", reason[i]);
+			return vx_fail(out_reason, rc[i], "%s", reason[i]);
 		}
 	}
 	if (rc[best] == 0 && rc[1 - best] == 0 && sequence[0] == sequence[1] &&
 	    memcmp(blocks, blocks + VX_BLOCK, VX_BLOCK) != 0) {
-		return label_fail(out_reason, -VX_E_CORRUPT,
+		return vx_fail(out_reason, -VX_E_CORRUPT,
 				  "has two different labels (written by two hosts at one time?)");
 	}
 	if (rc[best] != 0) {
 		unsigned int worse = rc[0] == -VX_E_CORRUPT ? 0 : 1;
 
-		return label_fail(out_reason, rc[worse], "%s", reason[worse]);
+		return vx_fail(out_reason, rc[worse], "%s", reason[worse]);
 	}
 	*out_label = label[best];
 	return 0;

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/array.h"
 #include "base/model/records.h"
 #include "base/mutant.h"
 #include "base/proto.h"
@@ -18,16 +19,6 @@ static size_t fork_count(const Vx__History *history)
 uint64_t history_id(const Vx__History *history)
 {
 	return fork_count(history) > 0 ? history->fork[history->n_fork - 1]->id : 0;
-}
-
-static bool list_has(char *const *list, size_t count, const char *diskid)
-{
-	for (size_t i = 0; i < count; i++) {
-		if (strcmp(list[i], diskid) == 0) {
-			return true;
-		}
-	}
-	return false;
 }
 
 static bool has_config(const struct history_disk *disk)
@@ -71,7 +62,7 @@ static bool is_witness(const Vx__History *history, size_t index, const struct hi
 	size_t position = position_of(history, disk);
 
 	return position != POSITION_UNKNOWN &&
-	       list_has(fork->holder, fork->n_holder, disk->diskid) &&
+	       texts_have(fork->holder, fork->n_holder, disk->diskid) &&
 	       (position > index ||
 		(has_config(disk) && !copy_is_newer(disk->copy, fork->base_epoch, fork->base_seq)));
 }
@@ -107,7 +98,7 @@ enum history_verdict history_judge(const Vx__History *history, const struct hist
 		    copy_is_newer(disk->copy, fork->base_epoch, fork->base_seq)) {
 			return HISTORY_DIVERGED;
 		}
-		if (list_has(fork->left_out, fork->n_left_out, disk->diskid)) {
+		if (texts_have(fork->left_out, fork->n_left_out, disk->diskid)) {
 			return is_proven_behind(history, i, disks, count, index) ? HISTORY_SHARED
 										 : HISTORY_UNPROVEN;
 		}
@@ -118,7 +109,7 @@ enum history_verdict history_judge(const Vx__History *history, const struct hist
 bool history_has_left_out(const Vx__History *history, const char *diskid)
 {
 	for (size_t i = 0; i < fork_count(history); i++) {
-		if (list_has(history->fork[i]->left_out, history->fork[i]->n_left_out, diskid)) {
+		if (texts_have(history->fork[i]->left_out, history->fork[i]->n_left_out, diskid)) {
 			return true;
 		}
 	}
@@ -138,7 +129,7 @@ static bool is_set_aside(const Vx__History *history, const char *diskid)
 	for (size_t i = 0; i < fork_count(history); i++) {
 		const Vx__Fork *fork = history->fork[i];
 
-		if (fork->is_chosen && list_has(fork->left_out, fork->n_left_out, diskid)) {
+		if (fork->is_chosen && texts_have(fork->left_out, fork->n_left_out, diskid)) {
 			return true;
 		}
 	}

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/array.h"
 #include "base/model/records.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
@@ -78,16 +79,6 @@ void disk_access_report_change(struct configd *configd)
 	report_send(configd, false);
 }
 
-static bool access_lists(char *const *list, size_t count, const char *id)
-{
-	for (size_t i = 0; i < count; i++) {
-		if (strcmp(list[i], id) == 0) {
-			return true;
-		}
-	}
-	return false;
-}
-
 static void row_take_report(struct configd *configd, struct reach_row *row,
 			    const Vx__DiskAccess *report)
 {
@@ -106,7 +97,7 @@ static void row_take_report(struct configd *configd, struct reach_row *row,
 			const char *diskid = group->config->dm[k]->diskid;
 
 			reach_observe(row, diskid,
-				      !access_lists(report->missing, report->n_missing, diskid),
+				      !texts_have(report->missing, report->n_missing, diskid),
 				      now_ms);
 		}
 	}

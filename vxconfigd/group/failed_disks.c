@@ -7,7 +7,6 @@
 #include <sys/param.h>
 
 #include "base/log.h"
-#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/group/group.h"

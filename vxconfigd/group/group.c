@@ -290,3 +290,16 @@ void group_context_create(struct configd *configd)
 	configd->group_context = record_alloc(1, sizeof(*configd->group_context));
 	TAILQ_INIT(&configd->group_context->loads);
 }
+
+bool group_transactions_ended(const struct configd *configd)
+{
+	const struct group *group;
+
+	TAILQ_FOREACH(group, &configd->groups, next)
+	{
+		if (group->txn.member != TXN_NONE || group->txn.master != TXN_IDLE) {
+			return false;
+		}
+	}
+	return true;
+}

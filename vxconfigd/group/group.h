@@ -6,6 +6,7 @@
 #ifndef VX_VXCONFIGD_GROUP_H
 #define VX_VXCONFIGD_GROUP_H
 
+#include "base/proto.h"
 #include "vxconfigd/group/failed_disks.h"
 #include "vxconfigd/metadata/volume/activation.h"
 #include "vxconfigd/group/configd.h"
@@ -178,15 +179,13 @@ const char *group_of_lost_label(struct configd *configd, const struct disk *disk
 int group_may_take(const struct group *group, const char *diskid, const char *name, bool label_read,
 		   char *out_reason);
 
-/* The disks of this node as the plans and vxdisk list want them. Free with request_disks_free(). */
+/* The disks of this node as the plans and vxdisk list want them. Free with proto_free_list(). */
 size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk);
-void request_disks_free(Vx__DiskInfo **disk, size_t count);
 
 /* ---- what vxiod runs (group_load.c) ---- */
 
-/* Where the disks of config are on this node. Free with group_paths_free(). */
+/* Where the disks of config are on this node. Free with proto_free_list(). */
 size_t group_paths(struct configd *configd, const Vx__Config *config, Vx__DiskPath ***out_path);
-void group_paths_free(Vx__DiskPath **path, size_t count);
 
 /* Has vxiod run what is in force; what is suspended for the pending transaction may go on with it. done may be NULL. */
 void group_load(struct group *group, void (*done)(void *ctx, int error, const char *reason), void *ctx);
@@ -246,5 +245,8 @@ bool group_labels_write(struct group_labels *labels,
 unsigned int group_label_writes(const struct configd *configd); /* in flight */
 
 const char *group_state_name(enum group_state state);
+
+/* Returns true if no group has a transaction on this node. */
+bool group_transactions_ended(const struct configd *configd);
 
 #endif

@@ -121,21 +121,18 @@ int group_may_take(const struct group *group, const char *diskid, const char *na
 	const char *from_dgid = group->pending.propose != NULL ? group_move_step_takes_from(group->pending.propose->step) : NULL;
 
 	if (other != NULL) {
-		snprintf(out_reason, VX_REASON_MAX, "disk %s (%s) is in disk group %s", name, diskid,
+		return vx_fail(out_reason, -VX_E_OWNER, "disk %s (%s) is in disk group %s", name, diskid,
 			 other->name);
-		return -VX_E_OWNER;
 	}
 	if (label_read && disk != NULL && disk->label.dgid[0] != '\0' &&
 	    strcmp(disk->label.dgid, group->dgid) != 0 && (from_dgid == NULL || strcmp(disk->label.dgid, from_dgid) != 0)) {
-		snprintf(out_reason, VX_REASON_MAX,
+		return vx_fail(out_reason, -VX_E_OWNER,
 			 "disk %s (device %s) appears to be owned by disk group %s", name,
 			 disk->device, disk->label.group);
-		return -VX_E_OWNER;
 	}
 	if (disk != NULL && disk_is_being_set_up(configd->disks, disk)) {
-		snprintf(out_reason, VX_REASON_MAX,
+		return vx_fail(out_reason, -VX_E_BUSY,
 			 "disk %s: vxdisk setup of device %s is under way there", name, disk->device);
-		return -VX_E_BUSY;
 	}
 	return 0;
 }
@@ -326,12 +323,4 @@ size_t request_disks(struct configd *configd, Vx__DiskInfo ***out_disk)
 	}
 	*out_disk = list;
 	return count;
-}
-
-void request_disks_free(Vx__DiskInfo **disk, size_t count)
-{
-	for (size_t i = 0; i < count; i++) {
-		proto_free(disk[i]);
-	}
-	free(disk);
 }

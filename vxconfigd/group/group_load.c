@@ -59,14 +59,6 @@ size_t group_paths(struct configd *configd, const Vx__Config *config, Vx__DiskPa
 	return count;
 }
 
-void group_paths_free(Vx__DiskPath **path, size_t count)
-{
-	for (size_t i = 0; i < count; i++) {
-		proto_free(path[i]);
-	}
-	free(path);
-}
-
 /* Equal as long as each disk is where it was. */
 static uint64_t group_paths_hash(Vx__DiskPath *const *path, size_t count)
 {
@@ -133,7 +125,7 @@ static void group_tell_whole(struct group *group, struct group_load_call *call)
 	group->is_imported = false;
 	call->change = false;
 	iod_call(configd->iod, &msg, group_on_loaded, call);
-	group_paths_free(load.path, load.n_path);
+	proto_free_list(load.path, load.n_path);
 }
 
 static bool group_may_tell_change(const struct group *group, uint64_t paths)
@@ -156,7 +148,7 @@ static bool group_tell_change(struct group *group, struct group_load_call *call)
 
 	change.n_path = group_paths(configd, group->config, &change.path);
 	if (!group_may_tell_change(group, group_paths_hash(change.path, change.n_path))) {
-		group_paths_free(change.path, change.n_path);
+		proto_free_list(change.path, change.n_path);
 		return false;
 	}
 	touched_pick_indexed(&group->touched, group->config, &group->owners, &part, &change.gone_rid,
@@ -179,7 +171,7 @@ static bool group_tell_change(struct group *group, struct group_load_call *call)
 	iod_call(configd->iod, &msg, group_on_loaded, call);
 	touched_free(&part);
 	free(change.gone_rid);
-	group_paths_free(change.path, change.n_path);
+	proto_free_list(change.path, change.n_path);
 	return true;
 }
 
@@ -325,7 +317,7 @@ bool group_has_new_paths(const struct group *group)
 	bool has_changed = group->told.connection != 0 && count >= group->told.disks &&
 			   group_paths_hash(path, count) != group->told.paths;
 
-	group_paths_free(path, count);
+	proto_free_list(path, count);
 	return has_changed;
 }
 

@@ -4,7 +4,6 @@
 
 #include <stdio.h>
 
-#include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/group/disk_access.h"
 #include "vxconfigd/metadata/record/record.h"

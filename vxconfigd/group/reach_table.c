@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/array.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 
@@ -24,12 +25,7 @@ struct node_set node_set_of(const uint32_t *nodeid, size_t count)
 
 bool node_set_has(const struct node_set *set, uint32_t nodeid)
 {
-	for (size_t i = 0; i < set->count; i++) {
-		if (set->nodeid[i] == nodeid) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(set->nodeid, set->count, nodeid);
 }
 
 static bool node_sets_are_equal(const struct node_set *a, const struct node_set *b)

@@ -2,7 +2,6 @@
 /* The configuration copies that this node has in hand. */
 #include "vxconfigd/group/shelf.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -42,11 +41,8 @@ struct shelf_disks {
 
 int shelf_create(struct configd *configd, struct shelf **out_shelf)
 {
-	struct shelf *shelf = calloc(1, sizeof(*shelf));
+	struct shelf *shelf = record_alloc(1, sizeof(*shelf));
 
-	if (shelf == NULL) {
-		return -ENOMEM;
-	}
 	shelf->configd = configd;
 	TAILQ_INIT(&shelf->items);
 	TAILQ_INIT(&shelf->waiters);

@@ -215,11 +215,8 @@ int clust_create(struct loop *loop, const struct clust_ops *ops, void *ctx,
 		.message = clust_on_message,
 		.closed = clust_on_closed,
 	};
-	struct clust *clust = calloc(1, sizeof(*clust));
+	struct clust *clust = record_alloc(1, sizeof(*clust));
 
-	if (clust == NULL) {
-		return -ENOMEM;
-	}
 	clust->loop = loop;
 	clust->ops = ops;
 	clust->ctx = ctx;

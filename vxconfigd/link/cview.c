@@ -66,26 +66,6 @@ void cview_clear(struct cview *cluster)
 	cluster->master_serial = 0;
 }
 
-const Vx__Member *cview_member(const Vx__View *view, uint32_t nodeid)
-{
-	for (size_t i = 0; view != NULL && i < view->n_member; i++) {
-		if (view->member[i]->nodeid == nodeid) {
-			return view->member[i];
-		}
-	}
-	return NULL;
-}
-
-bool cview_is_joiner(const Vx__View *view, uint32_t nodeid)
-{
-	for (size_t i = 0; i < view->n_joiner; i++) {
-		if (view->joiner[i] == nodeid) {
-			return true;
-		}
-	}
-	return false;
-}
-
 bool cview_is_provisional(const struct cview *cluster)
 {
 	return cluster->view != NULL && cluster->view->provisional;

@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 #include "base/limits.h"
+#include "base/members.h"
 #include "vxha.pb-c.h"
 
 /* vxconfigd of one member of the view. */
@@ -52,8 +53,6 @@ void cview_registered(struct cview *cluster, const Vx__Registered *registered);
 void cview_set(struct cview *cluster, const Vx__View *view);
 /* Forgets the view when the node is out of the cluster. */
 void cview_clear(struct cview *cluster);
-const Vx__Member *cview_member(const Vx__View *view, uint32_t nodeid); /* NULL: not in it */
-bool cview_is_joiner(const Vx__View *view, uint32_t nodeid);
 bool cview_is_master(const struct cview *cluster);
 bool cview_is_provisional(const struct cview *cluster); /* R57 */
 /* Returns true if the view has settled, and this vxconfigd need not wait for the next one. */

@@ -2,7 +2,6 @@
 /* The connection to vxiod. */
 #include "vxconfigd/link/iod_link.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <sys/queue.h>
 
@@ -189,11 +188,8 @@ int iod_create(struct loop *loop, const struct iod_ops *ops, void *ctx, struct i
 		.message = iod_on_message,
 		.closed = iod_on_closed,
 	};
-	struct iod *iod = calloc(1, sizeof(*iod));
+	struct iod *iod = record_alloc(1, sizeof(*iod));
 
-	if (iod == NULL) {
-		return -ENOMEM;
-	}
 	iod->loop = loop;
 	iod->ops = ops;
 	iod->ctx = ctx;

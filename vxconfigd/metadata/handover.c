@@ -10,7 +10,6 @@
 #include "vxconfigd/metadata/placement/copies_place.h"
 #include "vxconfigd/metadata/placement/hosts.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/since.h"
 #include "vxconfigd/metadata/volume/failure_domain.h"
 #include "vxconfigd/metadata/volume/losses.h"

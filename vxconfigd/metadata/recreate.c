@@ -5,7 +5,6 @@
 #include <stdlib.h>
 
 #include "base/proto.h"
-#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
 #include "vxconfigd/metadata/volume/full_copy.h"

@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "base/array.h"
 #include "base/log.h"
 #include "base/mutant.h"
 #include "base/proto.h"
@@ -52,12 +53,7 @@ uint64_t setback_doubt_rid(const struct setback *setback, const Vx__Dm *dm, cons
 
 bool setback_doubts(const struct setback *setback, const Vx__Plex *plex)
 {
-	for (size_t i = 0; i < setback->count; i++) {
-		if (setback->plex_rid[i] == plex->rid) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(setback->plex_rid, setback->count, plex->rid);
 }
 
 /* Returns the plex of the subdisk if that was made and filled under a lower number, and has not failed since. */

@@ -15,7 +15,6 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/mutant.h"
-#include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/metadata/placement/sites.h"

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/log.h"
-#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/timeouts.h"

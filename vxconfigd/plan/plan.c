@@ -291,9 +291,8 @@ static Vx__Config *plan_copy(const Vx__Config *config)
 
 static Vx__Config *plan_empty_config(void)
 {
-	Vx__Config *config = record_alloc(1, sizeof(*config));
+	Vx__Config *config = PROTO_NEW(vx__config, Vx__Config);
 
-	vx__config__init(config);
 	return config;
 }
 
@@ -331,9 +330,7 @@ int plan_make_whole(const Vx__Config *config, const Vx__Request *request, const 
 		error = plan_zero_new_space(&work) ?: plan_defer_missing(&work);
 	}
 	error = error == 0 ? plan_finish(&work) : error;
-	if (work.after != NULL) {
-		vx__config__free_unpacked(work.after, NULL);
-	}
+	proto_free(work.after);
 	if (error != 0) {
 		plan_free(work.plan);
 		return error;

@@ -67,14 +67,7 @@ Vx__FreeExtent **query_free(const Vx__Config *config, size_t *out_count)
 
 static void reply_line_add(Vx__Reply *reply, const char *line)
 {
-	char **list = realloc(reply->line, (reply->n_line + 1) * sizeof(*list));
-
-	if (list == NULL) {
-		abort();
-	}
-	list[reply->n_line] = NULL;
-	proto_string_set(&list[reply->n_line++], line);
-	reply->line = list;
+	PROTO_ADD(reply->line, reply->n_line, proto_string(line));
 }
 
 /* Nothing is edited by a query: the configuration stands for its own copy. */

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/array.h"
 #include "base/id.h"
 #include "base/limits.h"
 #include "base/proto.h"
@@ -51,12 +52,7 @@ static bool share_changes(const Vx__Delta *delta, uint64_t rid)
 			return true;
 		}
 	}
-	for (size_t i = 0; i < delta->n_del_rid; i++) {
-		if (delta->del_rid[i] == rid) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(delta->del_rid, delta->n_del_rid, rid);
 }
 
 static bool share_is_apart(const Vx__Delta *shared, const Vx__Delta *next)

@@ -229,19 +229,6 @@ static void steps_drop_shared(struct configd *configd, const char *reason)
 	group_notes_save(configd);
 }
 
-static bool steps_transactions_ended(const struct configd *configd)
-{
-	const struct group *group;
-
-	TAILQ_FOREACH(group, &configd->groups, next)
-	{
-		if (group->txn.member != TXN_NONE || group->txn.master != TXN_IDLE) {
-			return false;
-		}
-	}
-	return true;
-}
-
 static void steps_leave_look(void *ctx)
 {
 	struct configd *configd = ctx;
@@ -249,7 +236,7 @@ static void steps_leave_look(void *ctx)
 	if (configd->steps->leave == NULL) {
 		return;
 	}
-	if (!steps_transactions_ended(configd) || steps_writes(configd) > 0) {
+	if (!group_transactions_ended(configd) || steps_writes(configd) > 0) {
 		loop_timer_set(configd->loop, &configd->steps->leave_timer, VX_LEAVE_POLL_MS,
 			       steps_leave_look, configd);
 		return;

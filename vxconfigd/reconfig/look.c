@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/proto.h"
@@ -62,12 +63,7 @@ void look_add_foreign(Vx__Look *look, const char *dgid, const char *cluster)
 
 static bool look_has_group(const Vx__Look *look, const char *dgid)
 {
-	for (size_t i = 0; i < look->n_dgid; i++) {
-		if (strcmp(look->dgid[i], dgid) == 0) {
-			return true;
-		}
-	}
-	return false;
+	return texts_have(look->dgid, look->n_dgid, dgid);
 }
 
 bool look_is_whole(const Vx__Look *look, const char *dgid)

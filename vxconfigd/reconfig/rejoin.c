@@ -103,24 +103,11 @@ static Vx__GroupView *rejoin_group_view(const struct group *group)
 	return view;
 }
 
-static bool rejoin_may_serve(struct configd *configd)
-{
-	const struct group *group;
-
-	TAILQ_FOREACH(group, &configd->groups, next)
-	{
-		if (group->txn.member != TXN_NONE || group->txn.master != TXN_IDLE) {
-			return false;
-		}
-	}
-	return true;
-}
-
 void steps_serve_joins(struct configd *configd)
 {
 	if (!cview_is_master(&configd->cluster) || !configd->cluster.open ||
 	    !configd->steps->decided || configd->steps->adopting > 0 ||
-	    !rejoin_may_serve(configd)) {
+	    !group_transactions_ended(configd)) {
 		return;
 	}
 	for (size_t i = 0; i < configd->cluster.peer_count; i++) {

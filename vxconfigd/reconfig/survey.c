@@ -95,10 +95,7 @@ static void survey_answered(struct survey *survey)
 		proto_free(*slot);
 		*slot = NULL;
 	}
-	for (size_t i = 0; i < survey->durable_count; i++) {
-		proto_free(survey->durable[i]);
-	}
-	free(survey->durable);
+	proto_free_list(survey->durable, survey->durable_count);
 	proto_free(survey->look);
 	proto_free(survey->run);
 	free(survey);

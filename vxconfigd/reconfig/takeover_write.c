@@ -55,7 +55,7 @@ static void takeover_load_first(struct takeover_group *item)
 	msg.body_case = VX__IPC__BODY_IOD_LOAD;
 	msg.iod_load = &load;
 	iod_call(configd->iod, &msg, takeover_on_loaded, item);
-	group_paths_free(load.path, load.n_path);
+	proto_free_list(load.path, load.n_path);
 }
 
 static void takeover_on_labelled(void *ctx, int error, const char *reason)

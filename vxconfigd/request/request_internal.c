@@ -6,6 +6,7 @@
 #include "base/errors.h"
 #include "base/log.h"
 #include "base/mutant.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/messages.h"
 #include "vxconfigd/group/partition.h"
@@ -18,7 +19,6 @@
 #include "vxconfigd/plan/plan_handover.h"
 #include "vxconfigd/plan/volume/plan_maps.h"
 #include "vxconfigd/plan/volume/plan_volume.h"
-#include "vxconfigd/request/context.h"
 #include "vxconfigd/request/request_queue.h"
 
 struct work {
@@ -266,6 +266,6 @@ int request_plan_internal(struct request *req)
 	const int error = work_plan(&work);
 
 	setback_free(&work.env.setback);
-	request_disks_free(disk, work.env.disk_count);
+	proto_free_list(disk, work.env.disk_count);
 	return error;
 }

@@ -184,7 +184,7 @@ static int request_plan_now(struct request *req)
 		rc = plan_make(request_base(req), req->request, &env, &plan, req->reply);
 	}
 	setback_free(&env.setback);
-	request_disks_free(disk, count);
+	proto_free_list(disk, count);
 	if (rc != 0) {
 		return rc;
 	}

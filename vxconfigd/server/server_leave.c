@@ -18,7 +18,6 @@
 #include "base/ipc/leave_words.h"
 #include "base/model/hosts.h"
 #include "base/model/own_name.h"
-#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "vxconfigd/metadata/placement/sites.h"
 #include "base/proto.h"

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/errors.h"
 #include "base/proto.h"
 #include "base/model/availability.h"
@@ -266,12 +267,7 @@ static void query_on_copies(void *ctx, struct copies_found *found)
 
 static bool query_is_named(const Vx__Request *request, const char *name)
 {
-	for (size_t i = 0; i < request->n_operand; i++) {
-		if (strcmp(request->operand[i], name) == 0) {
-			return true;
-		}
-	}
-	return false;
+	return texts_have(request->operand, request->n_operand, name);
 }
 
 /* The master has them open. Others look anew which there are: disks came and went meanwhile. */

@@ -192,9 +192,7 @@ void memory_free(struct memory *memory)
 		return;
 	}
 	assert(memory_idle(memory));
-	if (memory->known != NULL) {
-		vx__memory__free_unpacked(memory->known, NULL);
-	}
+	proto_free(memory->known);
 	free(memory->path);
 	free(memory);
 }
@@ -511,9 +509,7 @@ void memory_forget(struct memory *memory, const char *dgid, void (*done)(void *c
 			break;
 		}
 	}
-	if (group != NULL) {
-		vx__group_memory__free_unpacked(group, NULL);
-	}
+	proto_free(group);
 	if (group != NULL || done != NULL) {
 		memory_write(memory, 0, done, ctx);
 	}

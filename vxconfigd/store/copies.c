@@ -6,7 +6,6 @@
 #include "vxconfigd/store/copies.h"
 
 #include <assert.h>
-#include <errno.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -130,11 +129,8 @@ static struct copies_disks *disks_clone(const struct copies_disk *disk, size_t c
 int copies_create(struct worker *worker, const char *dgid, const struct copies_disk *disk,
 		  size_t count, struct copies **out_copies)
 {
-	struct copies *copies = calloc(1, sizeof(*copies));
+	struct copies *copies = record_alloc(1, sizeof(*copies));
 
-	if (copies == NULL) {
-		return -ENOMEM;
-	}
 	copies->worker = worker;
 	STAILQ_INIT(&copies->ops);
 	STAILQ_INIT(&copies->waiters);
@@ -408,12 +404,10 @@ static void copies_submit(struct copies *copies, struct copies_effect *effect)
 {
 	const struct core_copy *copy = &copies->core.copy[effect->copy];
 	struct copies_path *path = &copies->path[effect->copy];
-	struct copies_job *job = calloc(1, sizeof(*job));
+	struct copies_job *job = record_alloc(1, sizeof(*job));
 
 	copies_path_locate(copies, path, copy->diskid);
-	if (job == NULL || (job->path = strdup(path->target != NULL ? path->target : path->path)) == NULL) {
-		abort(); /* out of memory between two writes of a commit */
-	}
+	job->path = proto_string(path->target != NULL ? path->target : path->path);
 	job->job.run = job_run;
 	job->job.done = job_done;
 	job->copies = copies;
@@ -464,12 +458,9 @@ static void decide_done(struct worker_job *base)
 
 static void copies_submit_decide(struct copies *copies)
 {
-	struct decide_job *job = calloc(1, sizeof(*job));
+	struct decide_job *job = record_alloc(1, sizeof(*job));
 	char queue[DISK_ID_SIZE + 8];
 
-	if (job == NULL) {
-		abort();
-	}
 	job->job.run = decide_run;
 	job->job.done = decide_done;
 	job->copies = copies;
@@ -479,12 +470,8 @@ static void copies_submit_decide(struct copies *copies)
 
 static void op_free(struct copies_op *op)
 {
-	if (op->task.content != NULL) {
-		vx__checkpoint__free_unpacked(op->task.content, NULL);
-	}
-	if (op->task.change != NULL) {
-		vx__change__free_unpacked(op->task.change, NULL);
-	}
+	proto_free(op->task.content);
+	proto_free(op->task.change);
 	free(op->task.before_packed);
 	disks_free(op->disks);
 	free(op);
@@ -640,11 +627,8 @@ static void copies_kick(struct copies *copies)
 
 static struct copies_op *op_create(enum copies_task_kind kind, void *ctx)
 {
-	struct copies_op *op = calloc(1, sizeof(*op));
+	struct copies_op *op = record_alloc(1, sizeof(*op));
 
-	if (op == NULL) {
-		abort();
-	}
 	op->task.kind = kind;
 	op->ctx = ctx;
 	return op;

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/errors.h"
 #include "base/mutant.h"
 #include "base/proto.h"
@@ -232,8 +233,7 @@ static int replay_change(Vx__Config *config, const struct copy_change *change, c
 	int rc;
 
 	if (parsed == NULL) {
-		snprintf(out_reason, VX_REASON_MAX, "change is not understood");
-		return -VX_E_CORRUPT;
+		return vx_fail(out_reason, -VX_E_CORRUPT, "change is not understood");
 	}
 	rc = config_replay(config, parsed->delta != NULL ? parsed->delta : &none, out_reason);
 	if (rc == 0) {
@@ -299,9 +299,7 @@ static void decide_newest(struct decide *decide)
 				    copy[newest].name, copy[i].name, (unsigned long long)config->epoch,
 				    (unsigned long long)config->seq);
 		}
-		if (other != NULL) {
-			vx__config__free_unpacked(other, NULL);
-		}
+		proto_free(other);
 	}
 	if (config != NULL && decide->found->error != 0) {
 		vx__config__free_unpacked(config, NULL);
@@ -310,31 +308,11 @@ static void decide_newest(struct decide *decide)
 	decide->found->config = config;
 }
 
-static char *copy_string(const char *text)
-{
-	char *copy = strdup(text);
-
-	if (copy == NULL) {
-		abort();
-	}
-	return copy;
-}
-
-static bool is_named(char *const *name, size_t count, const char *diskid)
-{
-	for (size_t i = 0; i < count; i++) {
-		if (strcmp(name[i], diskid) == 0) {
-			return true;
-		}
-	}
-	return false;
-}
-
 /* Does the newest checkpoint count on this copy, or is there none? */
 static bool is_member(const struct copies_found *found, const char *diskid)
 {
-	return found->enabled_count == 0 || is_named(found->enabled, found->enabled_count, diskid) ||
-	       is_named(found->before, found->before_count, diskid);
+	return found->enabled_count == 0 || texts_have(found->enabled, found->enabled_count, diskid) ||
+	       texts_have(found->before, found->before_count, diskid);
 }
 
 __attribute__((format(printf, 4, 5))) static void info_add(struct copies_found *found, const char *name,
@@ -354,8 +332,8 @@ __attribute__((format(printf, 4, 5))) static void info_add(struct copies_found *
 	Vx__CopyInfo *info = &found->copy[found->copy_count++];
 
 	vx__copy_info__init(info);
-	info->disk = copy_string(name);
-	info->state = copy_string(state);
+	info->disk = proto_string(name);
+	info->state = proto_string(state);
 	if (image != NULL) {
 		info->len = (uint64_t)image->label.layout.body_blocks * (VX_BLOCK / VX_SECTOR);
 		info->journal_len =
@@ -483,7 +461,7 @@ static bool decide_is_claimed(const struct decide *decide, char *const *name, si
 
 	for (const struct decide_copy *copy = decide->copy; copy < decide->copy + decide->count; copy++) {
 		have += copy->image != NULL && copy->image->claim_epoch == decide->found->max_epoch &&
-			is_named(name, count, copy->diskid);
+			texts_have(name, count, copy->diskid);
 	}
 	return count == 0 || have >= copies_majority(count);
 }
@@ -533,12 +511,7 @@ void copies_found_clear(struct copies_found *found)
 		free(found->copy[i].disk);
 		free(found->copy[i].state);
 	}
-	for (size_t i = 0; i < found->claimant_count; i++) {
-		proto_free(found->claimant[i]);
-	}
-	free(found->claimant);
-	if (found->config != NULL) {
-		vx__config__free_unpacked(found->config, NULL);
-	}
+	proto_free_list(found->claimant, found->claimant_count);
+	proto_free(found->config);
 	memset(found, 0, sizeof(*found));
 }

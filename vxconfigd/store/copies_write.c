@@ -337,13 +337,10 @@ static struct copies_body *core_body(struct copies_core *core, copies_set enable
 {
 	const struct copies_task *task = core->task;
 	const Vx__Checkpoint *durable = task->kind == TASK_CHECKPOINT ? task->content : core->durable;
-	struct copies_body *body = calloc(1, sizeof(*body));
+	struct copies_body *body = record_alloc(1, sizeof(*body));
 	Vx__Checkpoint checkpoint = VX__CHECKPOINT__INIT;
 	char *enabled_name[COPIES_ROOM], *before_name[COPIES_ROOM];
 
-	if (body == NULL) {
-		return NULL;
-	}
 	checkpoint.enabled = enabled_name;
 	checkpoint.n_enabled = core_names(core, enabled, enabled_name);
 	checkpoint.before = before_name;
@@ -486,9 +483,7 @@ bool copies_judge_checkpoint(struct copies_core *core)
 
 		durable.durable = task->content->durable;
 		durable.n_durable = task->content->n_durable;
-		if (core->durable != NULL) {
-			vx__checkpoint__free_unpacked(core->durable, NULL);
-		}
+		proto_free(core->durable);
 		core->durable = proto_clone(&durable);
 	}
 	return true;

@@ -46,8 +46,7 @@ int txn_group_move_expand(struct group *group, char *out_reason)
 	struct plan *plan = NULL;
 
 	if (move == NULL || group_find(configd, group_move_step_group(propose->step)) != group) {
-		snprintf(out_reason, VX_REASON_MAX, "the proposal is for another disk group");
-		return -VX_E_PROTO;
+		return vx_fail(out_reason, -VX_E_PROTO, "the proposal is for another disk group");
 	}
 
 	const struct group_move_groups groups = { group_enabled_config(configd, move->source_dgid),

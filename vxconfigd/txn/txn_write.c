@@ -156,7 +156,7 @@ static void txn_format_next(struct txn_format_job *format)
 	msg.body_case = VX__IPC__BODY_IOD_FORMAT_LOG;
 	msg.iod_format_log = &log;
 	iod_call(group->configd->iod, &msg, txn_on_formatted, format);
-	group_paths_free(log.path, log.n_path);
+	proto_free_list(log.path, log.n_path);
 	free(config.vol);
 	free(config.plex);
 	free(config.sd);
@@ -390,7 +390,7 @@ static void txn_import_on_recorded(void *ctx, int error, const char *reason)
 	msg.iod_load = &load;
 	group->loaded = true;
 	iod_call(group->configd->iod, &msg, txn_import_on_loaded, job);
-	group_paths_free(load.path, load.n_path);
+	proto_free_list(load.path, load.n_path);
 }
 
 /* D38: the labels name a new history only when a copy has it, and before a volume is used. */

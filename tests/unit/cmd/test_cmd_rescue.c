@@ -117,15 +117,18 @@ static const struct {
 	{ { "9+1", "" }, false, false, "abaa", 0, "" },
 	{ { "8+16", "16+8" }, false, false, "ab0a", 21, "the 8 sectors from sector 16 on" },
 	{ { "", "" }, true, false, "a00a", 0, "" },
-	{ { "", "" }, true, true, "aaaa", 0, "was still being zeroed" },
+	{ { "", "" }, true, true, "aaaa", 0, "" },
 };
 
 TEST_CASE("rescue", .setup = scene_make, .teardown = scene_remove);
 
 START_LOOP_TEST(each_block_comes_from_the_right_place, 0, VX_COUNT_OF(copies))
 {
-	const struct rescue_job job = { &scene.group,  &scene.vol, "g/v", "",
-					scene.file[2], false,	   false, false };
+	struct rescue_job job = { .group = &scene.group,
+				  .vol = &scene.vol,
+				  .name = "g/v",
+				  .named = "",
+				  .target = scene.file[2] };
 	const struct tool_io io = { .out = stdout, .err = scene.err };
 	char blocks[BLOCKS + 1] = "";
 
@@ -136,6 +139,11 @@ START_LOOP_TEST(each_block_comes_from_the_right_place, 0, VX_COUNT_OF(copies))
 	scene.pass.end = UINT64_C(3) * BLOCK_SECTORS;
 	scene.vol.new_space = copies[_i].has_pass ? &scene.pass : NULL;
 	scene.group.is_newest = !copies[_i].is_minority;
+	if (copies[_i].is_minority) {
+		ck_assert_int_ne(rescue_copy(&io, &job), 0);
+		ck_assert(has_said("was still being zeroed"));
+		job.takes_old_bytes = true;
+	}
 	ck_assert_int_eq(rescue_copy(&io, &job), copies[_i].exit_code);
 
 	const int fd = open(scene.file[2], O_RDONLY);
@@ -160,8 +168,18 @@ START_TEST(a_mirror_that_is_being_attached_is_not_used)
 	ck_assert_str_eq(mirror_state(&scene.group, &scene.plex[0]), "partly copied");
 	ck_assert_ptr_eq(mirrors_choose(&scene.group, &scene.vol, "").plex[0], &scene.plex[1]);
 	scene.group.info.n_path = 1;
-	ck_assert_ptr_nonnull(mirrors_obstacle(&scene.group, &scene.vol, "", reason));
-	ck_assert_ptr_null(mirrors_obstacle(&scene.group, &scene.vol, "a", reason));
+	ck_assert_ptr_nonnull(mirrors_obstacle(&scene.group, &scene.vol, "", false, reason));
+	ck_assert_ptr_null(mirrors_obstacle(&scene.group, &scene.vol, "a", false, reason));
+}
+END_TEST
+
+START_LOOP_TEST(old_bytes_are_copied_only_when_asked_for, 0, 2)
+{
+	char reason[VX_REASON_MAX];
+
+	*(_i == 0 ? &scene.vol.blank : &scene.vol.undecided_len) = 8;
+	ck_assert_ptr_nonnull(mirrors_obstacle(&scene.group, &scene.vol, "", false, reason));
+	ck_assert_ptr_null(mirrors_obstacle(&scene.group, &scene.vol, "", true, reason));
 }
 END_TEST
 
@@ -172,8 +190,8 @@ START_TEST(a_volume_that_is_being_restored_is_refused)
 
 	link.kind = VX__LINK_KIND__LINK_RESTORE;
 	scene.vol.link = &link;
-	ck_assert_ptr_nonnull(
-		strstr(mirrors_obstacle(&scene.group, &scene.vol, "a", reason), "being restored"));
+	ck_assert_ptr_nonnull(strstr(mirrors_obstacle(&scene.group, &scene.vol, "a", false, reason),
+				     "being restored"));
 }
 END_TEST
 

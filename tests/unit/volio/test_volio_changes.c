@@ -17,7 +17,7 @@ static uint64_t log_write_end(void)
 	uint64_t sequence, map = 0;
 	struct changes changes;
 
-	ck_assert_int_eq(changes_init(&changes, REGIONS), 0);
+	changes_init(&changes, REGIONS);
 	changes.since = SINCE;
 	ck_assert_uint_eq(hand.ops, 2);
 	ck_assert_uint_eq(hand.op[0].offset, conf->length + drl_block_offset(&id));
@@ -48,7 +48,7 @@ static void log_open(uint64_t since)
 
 	hold(vio[0], VIO_HOLD_MAPS);
 	apply(vio[0], conf_since(since), true);
-	ck_assert_int_eq(changes_init(&changes, REGIONS), 0);
+	changes_init(&changes, REGIONS);
 	changes.since = since;
 	changes_add(&changes, 7);
 	ck_assert_int_eq(vio_log_create(conf, &(struct vio_log_start){ .changes = &changes }, &maps.log), 0);

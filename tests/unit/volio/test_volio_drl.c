@@ -354,8 +354,8 @@ START_TEST(golden_changes)
 	id.regions = 16384; /* two share a bit */
 	map = bits_new(id.regions);
 	had = bits_new(id.regions);
-	ck_assert_int_eq(changes_init(&changes, id.regions), 0);
-	ck_assert_int_eq(changes_init(&read, id.regions), 0);
+	changes_init(&changes, id.regions);
+	changes_init(&read, id.regions);
 	bits_put(map, 7, true);
 	changes_follow(&changes, 0x99aabbccddeeff00, map);
 	changes_add(&changes, 1000);

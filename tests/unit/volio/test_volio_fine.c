@@ -76,7 +76,7 @@ static struct drl_block_id marks_write(uint32_t slot, uint32_t shift)
 	const struct drl_block_id id = drl_disk_id(&conf, DRL_KIND_ACTIVE, slot, 0);
 	struct changes changes;
 
-	ck_assert_int_eq(changes_init(&changes, REGIONS), 0);
+	changes_init(&changes, REGIONS);
 	changes.since = MAPS_ID;
 	changes_add(&changes, REGIONS - 1);
 	drl_block_encode_marks(block, &id, 100, marks, shift, &changes);

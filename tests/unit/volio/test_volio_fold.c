@@ -139,7 +139,7 @@ START_TEST(a_slot_keeps_what_a_log_plex_has_not_merged)
 	drl_recovery_read(&world.shell, &recovery);
 	bits_or(recovery.map, marked, REGIONS);
 	changes_add(&recovery.changes, 90);
-	ck_assert_int_eq(changes_init(&changes, REGIONS), 0);
+	changes_init(&changes, REGIONS);
 	changes.since = 1;
 	(void)drl_disk_take_slot(&world.shell, 5, &recovery, map, &changes);
 	ck_assert(bits_count(map, REGIONS) == 0 && !changes_any(&changes));

@@ -283,7 +283,7 @@ static void node_join(uint32_t slot)
 
 	*node = (struct node){ .up = true };
 	ck_assert_int_eq(drl_init(&node->drl, REGIONS, 0, 2), 0);
-	ck_assert_int_eq(changes_init(&changes, REGIONS), 0);
+	changes_init(&changes, REGIONS);
 	changes.since = w.conf.since;
 	drl_disk_read_active(&log, slot, &active, &node->sequence);
 	drl_disk_read_changes(&log, slot, &changes);

@@ -3,24 +3,19 @@
 #include "volio/front/loop/loop_helper.h"
 
 #include <errno.h>
-#include <fcntl.h>
-#include <signal.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #include "base/errors.h"
 #include "base/limits.h"
-#include "base/process/spawn.h"
 #include "volio/os/block_cache.h"
 #include "volio/os/users.h"
 
 /* Both ways; both sides are the same program. */
 struct loop_message {
 	enum loop_verb verb;
-	pid_t asker;
 	int result;
 	struct loopdev loop;
 	char reason[VX_REASON_MAX];
@@ -28,91 +23,31 @@ struct loop_message {
 
 static bool loop_helper_read(int fd, struct loop_message *message)
 {
-	size_t got = 0;
-	ssize_t part = 1;
-
-	while (got < sizeof(*message) && part > 0) {
-		part = read(fd, (char *)message + got, sizeof(*message) - got);
-		got += part > 0 ? (size_t)part : 0;
-	}
-	return got == sizeof(*message);
+	return TEMP_FAILURE_RETRY(recv(fd, message, sizeof(*message), 0)) == (ssize_t)sizeof(*message);
 }
 
-/* It fits into a pipe: in one piece. */
 static bool loop_helper_write(int fd, const struct loop_message *message)
 {
-	return write(fd, message, sizeof(*message)) == (ssize_t)sizeof(*message);
+	return send(fd, message, sizeof(*message), MSG_NOSIGNAL) == (ssize_t)sizeof(*message);
 }
 
 /* ---- vxiod ---- */
 
-/* in, out: of the helper. Workers block every signal, the helper none. */
-static int loop_helper_start(int in, int out, pid_t *out_pid)
+int loop_helper_ask(struct helper *helper, enum loop_verb verb, struct loopdev *loop, char *out_reason)
 {
-	sigset_t none;
-	const struct spawn spawn = { .fd = { in, out, SPAWN_KEEP },
-				     .argv = (const char *const[]){ LOOP_HELPER_NAME, NULL },
-				     .path = "/proc/self/exe",
-				     .blocked = &none };
-
-	sigemptyset(&none);
-	sigaddset(&none, SIGHUP); /* a log rotation may signal every process of this program */
-	return spawn_start(&spawn, out_pid);
-}
-
-static int loop_helper_begin(struct loop_helper *helper)
-{
-	int to[2], from[2];
-	int rc;
-
-	if (pipe2(to, O_CLOEXEC) != 0) {
-		return -errno;
-	}
-	if (pipe2(from, O_CLOEXEC) != 0) {
-		rc = -errno;
-		close(to[0]);
-		close(to[1]);
-		return rc;
-	}
-	rc = loop_helper_start(to[0], from[1], &helper->pid);
-	close(to[0]);
-	close(from[1]);
-	helper->to = to[1];
-	helper->from = from[0];
-	if (rc != 0) {
-		helper->pid = 0;
-		close(to[1]);
-		close(from[0]);
-	}
-	return rc;
-}
-
-void loop_helper_end(struct loop_helper *helper)
-{
-	if (helper->pid != 0) {
-		close(helper->to);
-		waitpid(helper->pid, NULL, 0);
-		close(helper->from);
-		helper->pid = 0;
-	}
-}
-
-int loop_helper_ask(struct loop_helper *helper, enum loop_verb verb, struct loopdev *loop, char *out_reason)
-{
-	struct loop_message message = { .verb = verb, .asker = getpid() };
-	int rc = helper->pid == 0 ? loop_helper_begin(helper) : 0;
+	struct loop_message message = { .verb = verb };
+	int rc = helper->pid == 0 ? helper_start(helper, LOOP_HELPER_NAME, false) : 0;
 
 	if (rc != 0) {
-		snprintf(out_reason, VX_REASON_MAX, "%s", vx_strerror(rc));
-		return rc;
+		return vx_fail(out_reason, rc, "%s", vx_strerror(rc));
 	}
 	memcpy(&message.loop, loop, sizeof(*loop));
 	atomic_store(&loop->opener, helper->pid);
-	if (loop_helper_write(helper->to, &message) && loop_helper_read(helper->from, &message)) {
+	if (loop_helper_write(helper->socket, &message) && loop_helper_read(helper->socket, &message)) {
 		loop->number = message.loop.number;
 		loop->device = message.loop.device;
 	} else {
-		loop_helper_end(helper);
+		helper_end(helper);
 		snprintf(message.reason, sizeof(message.reason), "its helper was killed");
 		message.result = -EIO;
 	}
@@ -126,10 +61,10 @@ int loop_helper_ask(struct loop_helper *helper, enum loop_verb verb, struct loop
 
 int loop_helper_call(enum loop_verb verb, struct loopdev *loop, char *out_reason)
 {
-	struct loop_helper helper = { 0 };
+	struct helper helper = { 0 };
 	int rc = loop_helper_ask(&helper, verb, loop, out_reason);
 
-	loop_helper_end(&helper);
+	helper_end(&helper);
 	return rc;
 }
 
@@ -170,13 +105,12 @@ int loop_helper_main(void)
 {
 	struct loop_message message;
 
-	(void)prctl(PR_SET_NAME, LOOP_HELPER_NAME);
-	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0) {
+	if (!helper_enter(LOOP_HELPER_NAME)) {
 		return 1;
 	}
-	while (loop_helper_read(STDIN_FILENO, &message) && getppid() == message.asker) {
+	while (loop_helper_read(STDIN_FILENO, &message)) {
 		message.result = loop_helper_serve(&message);
-		if (!loop_helper_write(STDOUT_FILENO, &message)) {
+		if (!loop_helper_write(STDIN_FILENO, &message)) {
 			return 1;
 		}
 	}

@@ -13,6 +13,7 @@
 #define VX_VOLIO_LOOP_HELPER_H
 
 #include "volio/front/loop/loopdev.h"
+#include "volio/os/helper.h"
 
 enum loop_verb { LOOP_ATTACH, LOOP_DETACH, LOOP_RESIZE, LOOP_PROBE_CLAIM, LOOP_CACHE_INSPECT, LOOP_CACHE_PURGE,
 		 LOOP_RESUME_DISCARDS, LOOP_PROTECT, LOOP_UNPROTECT, LOOP_AWAIT_UNMOUNT, LOOP_CACHE_CLAIM };
@@ -22,13 +23,7 @@ enum loop_verb { LOOP_ATTACH, LOOP_DETACH, LOOP_RESIZE, LOOP_PROBE_CLAIM, LOOP_C
 int loop_helper_call(enum loop_verb verb, struct loopdev *loop, char *out_reason);
 
 /* One process for many calls. The first call starts it. Initialize the struct with zeroes. */
-struct loop_helper {
-	pid_t pid; /* 0: it does not run */
-	int to, from;
-};
-
-int loop_helper_ask(struct loop_helper *helper, enum loop_verb verb, struct loopdev *loop, char *out_reason);
-void loop_helper_end(struct loop_helper *helper);
+int loop_helper_ask(struct helper *helper, enum loop_verb verb, struct loopdev *loop, char *out_reason);
 
 /* main() of the helper. */
 int loop_helper_main(void);

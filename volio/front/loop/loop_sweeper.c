@@ -2,9 +2,9 @@
 /* Removes released loop devices in the background. */
 #include "volio/front/loop/loop_sweeper.h"
 
-#include <errno.h>
 #include <stdlib.h>
 
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "base/worker.h"
 #include "volio/front/loop/loop_registry.h"
@@ -63,11 +63,7 @@ void loop_sweeper_kick(struct loop_sweeper *sweeper)
 
 int loop_sweeper_start(struct loop *loop, struct loop_sweeper **out_sweeper)
 {
-	struct loop_sweeper *sweeper = calloc(1, sizeof(*sweeper));
-
-	if (sweeper == NULL) {
-		return -ENOMEM;
-	}
+	struct loop_sweeper *sweeper = record_alloc(1, sizeof(*sweeper));
 
 	int rc = worker_create(loop, "vxiod-sweeper", 1, &sweeper->worker);
 

@@ -33,8 +33,7 @@
 
 static int loopdev_say(char *reason, const char *path, int error)
 {
-	snprintf(reason, VX_REASON_MAX, "%.300s: %s", path, vx_strerror(error));
-	return error;
+	return vx_fail(reason, error, "%.300s: %s", path, vx_strerror(error));
 }
 
 /* A name that no volume has, in the same folder. */

@@ -16,6 +16,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "base/proto.h"
 #include "volio/front/nbd/nbd_conn.h"
 
 static void nbd_end_if_over(struct nbd_conn *conn);
@@ -507,11 +508,8 @@ static void nbd_end_if_over(struct nbd_conn *conn)
 
 int nbd_conn_create(const struct nbd_conn_setup *setup, struct nbd_conn **out_conn)
 {
-	struct nbd_conn *conn = calloc(1, sizeof(*conn));
+	struct nbd_conn *conn = record_alloc(1, sizeof(*conn));
 
-	if (conn == NULL) {
-		return -ENOMEM;
-	}
 	assert(setup->early_length <= NBD_EARLY_MAX);
 	conn->vio = setup->vio;
 	conn->fd = setup->fd;

@@ -121,22 +121,19 @@ int ublk_control_probe(char *out_reason)
 
 	control_load_module();
 	if (access(UBLK_CONTROL_PATH, F_OK) != 0) {
-		snprintf(out_reason, VX_REASON_MAX,
-			 UBLK_CONTROL_PATH
-			 " does not exist, and modprobe ublk_drv did not make it");
-		return -ENODEV;
+		return vx_fail(out_reason, -ENODEV,
+			       UBLK_CONTROL_PATH
+			       " does not exist, and modprobe ublk_drv did not make it");
 	}
 
 	int rc = control_features(&features);
 
 	if (rc == -EPERM || rc == -EACCES || rc == -ENOMEM) {
-		snprintf(out_reason, VX_REASON_MAX, UBLK_CONTROL_PATH ": %s", vx_strerror(rc));
-		return rc;
+		return vx_fail(out_reason, rc, UBLK_CONTROL_PATH ": %s", vx_strerror(rc));
 	}
 	if (features == 0) {
-		snprintf(out_reason, VX_REASON_MAX,
-			 "the kernel's ublk driver lacks UBLK_F_USER_COPY (Linux 6.5)");
-		return -EOPNOTSUPP;
+		return vx_fail(out_reason, -EOPNOTSUPP,
+			       "the kernel's ublk driver lacks UBLK_F_USER_COPY (Linux 6.5)");
 	}
 	return 0;
 }

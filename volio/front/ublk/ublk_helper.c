@@ -4,45 +4,25 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <signal.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/process/spawn.h"
 #include "volio/front/ublk/ublk_control.h"
+#include "volio/os/helper.h"
 #include "volio/os/users.h"
 
 /* The helper sends this before a stop, and at its end the result, which is 0 or negative. */
 #define HELPER_STOPPING 1
 
-struct helper_request {
-	struct ublk_order order;
-	pid_t server;
-};
-
 /* ---- vxiod ---- */
-
-static int helper_spawn(int socket, pid_t *out_pid)
-{
-	sigset_t all;
-	const struct spawn spawn = { .fd = { socket, SPAWN_KEEP, SPAWN_KEEP },
-				     .argv = (const char *const[]){ UBLK_HELPER_NAME, NULL },
-				     .path = "/proc/self/exe",
-				     .blocked = &all };
-
-	sigfillset(&all);
-	return spawn_start(&spawn, out_pid);
-}
 
 static int helper_converse(int socket, const struct ublk_order *order, void (*stopping)(void *ctx),
 			   void *ctx)
 {
-	const struct helper_request request = { .order = *order, .server = getpid() };
 	int reply;
 
-	if (send(socket, &request, sizeof(request), MSG_NOSIGNAL) < 0) {
+	if (send(socket, order, sizeof(*order), MSG_NOSIGNAL) < 0) {
 		return -errno;
 	}
 	while (TEMP_FAILURE_RETRY(recv(socket, &reply, sizeof(reply), 0)) == sizeof(reply)) {
@@ -56,24 +36,12 @@ static int helper_converse(int socket, const struct ublk_order *order, void (*st
 
 int ublk_helper_call(const struct ublk_order *order, void (*stopping)(void *ctx), void *ctx)
 {
-	int ends[2];
-	pid_t pid = 0;
+	struct helper helper = { 0 };
+	const int error = helper_start(&helper, UBLK_HELPER_NAME, true)
+				  ?: helper_converse(helper.socket, order, stopping, ctx);
 
-	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends) != 0) {
-		return -errno;
-	}
-
-	int rc = helper_spawn(ends[1], &pid);
-
-	close(ends[1]);
-	if (rc == 0) {
-		rc = helper_converse(ends[0], order, stopping, ctx);
-	}
-	close(ends[0]);
-	if (pid > 0) {
-		spawn_wait(pid, -1, NULL);
-	}
-	return rc;
+	helper_end(&helper);
+	return error;
 }
 
 /* ---- the helper ---- */
@@ -128,13 +96,11 @@ static int helper_stop_unused(uint32_t id)
 	return rc;
 }
 
-static int helper_run(const struct helper_request *request)
+static int helper_run(const struct ublk_order *order)
 {
-	const struct ublk_order *order = &request->order;
-
 	switch (order->verb) {
 	case UBLK_VERB_START:
-		return ublk_control_start(order->id, request->server);
+		return ublk_control_start(order->id, getppid());
 	case UBLK_VERB_RESIZE:
 		return ublk_control_resize(order->id, order->sectors);
 	case UBLK_VERB_STOP:
@@ -148,14 +114,12 @@ static int helper_run(const struct helper_request *request)
 /* The helper dies with vxiod, so that it cannot act on a device of the next vxiod. */
 int ublk_helper_main(void)
 {
-	struct helper_request request;
+	struct ublk_order order;
 
-	(void)prctl(PR_SET_NAME, UBLK_HELPER_NAME);
-	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 ||
-	    recv(STDIN_FILENO, &request, sizeof(request), 0) != sizeof(request) ||
-	    getppid() != request.server) {
+	if (!helper_enter(UBLK_HELPER_NAME) ||
+	    recv(STDIN_FILENO, &order, sizeof(order), 0) != sizeof(order)) {
 		return 1;
 	}
-	helper_reply(helper_run(&request));
+	helper_reply(helper_run(&order));
 	return 0;
 }

@@ -4,7 +4,6 @@
  * image and the changes since then must together equal a new snapshot.
  */
 #include <errno.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/statvfs.h>
@@ -15,7 +14,6 @@
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/backup/backup_base.h"
 #include "vxconfigd/cmd/backup/backup_chain.h"
-#include "vxconfigd/cmd/print/json.h"
 
 static int differ(struct backup_run *run, const char *image, const char *snapshot,
 		  const char *reason)

@@ -13,15 +13,12 @@
 #include "base/crc32c.h"
 #include "base/id.h"
 #include "base/loop.h"
-#include "base/model/volume.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/size.h"
 #include "base/text.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
-#include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/backup/backup_base.h"
 #include "vxconfigd/cmd/backup/backup_chain.h"
@@ -31,6 +28,7 @@
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 
 #define KEEP_DEFAULT 7
 #define INCREMENTS_DEFAULT 6
@@ -162,7 +160,7 @@ static int job_check_volumes(const struct backup_run *run)
 			return complain(run->io->err, BACKUP_TOOL, MSG_VOLUME_UNKNOWN, name,
 					run->group);
 		}
-		if (volume_awaits_image(vol)) {
+		if ((volume_lacks(backup_config(run), vol) & LACKS_IMAGE) != 0) {
 			return complain(run->io->err, BACKUP_TOOL, MSG_VOLUME_AWAITS_IMAGE, name);
 		}
 		if (volume_is_other(last, name, backup_config(run)->dg->dgid, vol->guid) &&
@@ -484,7 +482,7 @@ static int volumes_copy(struct backup_run *run, struct json_object *backup,
 			const struct json_object *base)
 {
 	const size_t count = fact_count(backup, "volumes");
-	struct diff_ranges *changes = heap_zero(count, sizeof(*changes));
+	struct diff_ranges *changes = record_alloc(count, sizeof(*changes));
 	int exit_code = 0;
 
 	if (fact_number(backup, "parent") != 0 && !changes_list(run, backup, base, changes)) {

@@ -3,14 +3,13 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 
 #include <json-c/json_object.h>
 
 #include "base/format/cow_size.h"
 #include "base/model/volume.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/backup/backup_base.h"
 #include "vxconfigd/cmd/backup/backup_chain.h"
@@ -18,7 +17,6 @@
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/metadata/record/record.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
 
 /* What the command has done for one volume of the plan. */
 struct target {
@@ -336,7 +334,7 @@ static void target_tell(const struct backup_run *run, const struct json_object *
 static int plan_run(struct backup_run *run, const struct json_object *plan,
 		    const struct json_object *backup)
 {
-	struct target *target = heap_zero(fact_count(plan, "volumes"), sizeof(*target));
+	struct target *target = record_alloc(fact_count(plan, "volumes"), sizeof(*target));
 	int exit_code = targets_check(run, plan, backup);
 
 	exit_code = exit_code ?: exports_check(run, plan);

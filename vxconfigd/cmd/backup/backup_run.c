@@ -18,7 +18,6 @@
 #include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/print_link.h"
 #include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
-#include "vxconfigd/metadata/snapshot/instant.h"
 
 #define NUMBER_DIGITS_MAX 6
 #define CACHE_FRACTION 10 /* of the volume, unless the job has a size */

@@ -23,7 +23,6 @@
 #include "base/process/spawn.h"
 #include "base/proto.h"
 #include "base/text.h"
-#include "vxconfigd/cmd/cli/heap.h"
 
 #define READ_BYTES (UINT64_C(2) << 20)
 #define READS_IN_FLIGHT 16
@@ -575,7 +574,7 @@ static int file_sum(const struct image_work *work, int fd, struct image_sum *sum
 		return -errno;
 	}
 
-	uint8_t *buffer = heap_zero(SUM_BYTES, 1);
+	uint8_t *buffer = record_alloc(SUM_BYTES, 1);
 	ssize_t length = 0;
 
 	*sum = (struct image_sum){ 0 };

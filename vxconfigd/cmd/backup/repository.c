@@ -18,7 +18,6 @@
 #include "base/file_sum.h"
 #include "vxconfigd/cmd/backup/image.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/describe/backup_file.h"
 #include "vxconfigd/metadata/record/record.h"
 

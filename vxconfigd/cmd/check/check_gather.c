@@ -7,6 +7,7 @@
 #include <glob.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -19,7 +20,6 @@
 #include "base/conf/conf.h"
 #include "base/conf/conf_patterns.h"
 #include "base/device/disk_paths.h"
-#include "base/device/sysfs.h"
 #include "base/errors.h"
 #include "base/facts.h"
 #include "base/ipc/ipc_utility.h"
@@ -29,9 +29,9 @@
 #include "base/process/capture.h"
 #include "base/process/child.h"
 #include "base/process/daemon.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/api/verb.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/disk/print_path.h"
 #include "vxconfigd/cmd/print/print_links.h"
 #include "vxconfigd/metadata/volume/sharing.h"
@@ -124,7 +124,7 @@ static void probe_conf(const struct probe *probe, struct json_object *facts)
 static bool files_differ(const char *left_path, const char *right_path)
 {
 	FILE *left = fopen(left_path, "re"), *right = fopen(right_path, "re");
-	char *buffer = heap_zero(2, COMPARE_BYTES);
+	char *buffer = record_alloc(2, COMPARE_BYTES);
 	bool differ = left != NULL && right == NULL;
 
 	while (left != NULL && right != NULL && !differ && !feof(left) && !ferror(left) &&

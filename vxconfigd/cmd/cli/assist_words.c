@@ -2,6 +2,7 @@
 /* Translates VxVM's spellings of the words of vxassist, vxresize, vxevac and vxsnap. */
 #include "vxconfigd/cmd/cli/assist_words.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -9,7 +10,6 @@
 #include "base/text.h"
 #include "vxconfigd/cmd/cli/command_scan.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 
 #define COMMAND_LINE_BYTES 4096
 
@@ -54,7 +54,7 @@ struct translation {
 static char *text_join(const char *first, size_t length, const char *between, const char *last)
 {
 	size_t size = length + strlen(between) + strlen(last) + 1;
-	char *text = heap_zero(size, 1);
+	char *text = record_alloc(size, 1);
 
 	snprintf(text, size, "%.*s%s%s", (int)length, first, between, last);
 	return text;
@@ -62,7 +62,7 @@ static char *text_join(const char *first, size_t length, const char *between, co
 
 static void word_add(struct translation *line, const char *word)
 {
-	PROTO_ADD(line->word, line->count, heap_text(word));
+	PROTO_ADD(line->word, line->count, proto_string(word));
 }
 
 /* Drops a word that is repeated, and joins the values of an attribute that takes a list. */
@@ -249,7 +249,7 @@ static void command_line_restore(Vx__Request *request, int argc, char **argv)
 /* The command keeps pointers to the arguments of its options, so they must be the typed ones. */
 static char **argv_make(const struct translation *line, int argc, char **argv)
 {
-	char **words = heap_zero(line->count + 1, sizeof(*words));
+	char **words = record_alloc(line->count + 1, sizeof(*words));
 
 	for (size_t i = 0; i < line->count; i++) {
 		words[i] = line->word[i];

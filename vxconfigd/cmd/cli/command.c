@@ -4,16 +4,17 @@
 
 #include <assert.h>
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/limits.h"
+#include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/cmd/cli/command_scan.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/qualified_name.h"
 #include "vxconfigd/cmd/cli/suggest.h"
 #include "vxconfigd/cmd/cli/vxvm_options.h"
@@ -70,19 +71,18 @@ static size_t command_key_length(const struct verb *verb, const char *word)
 static void command_add_attr(Vx__Request *request, const char *key, size_t key_length,
 			     const char *value)
 {
-	Vx__Attr *attr = heap_zero(1, sizeof(*attr));
+	Vx__Attr *attr = PROTO_NEW(vx__attr, Vx__Attr);
 
-	vx__attr__init(attr);
-	attr->key = heap_zero(key_length + 1, 1);
+	attr->key = record_alloc(key_length + 1, 1);
 	memcpy(attr->key, key, key_length);
-	attr->value = heap_text(value);
+	attr->value = proto_string(value);
 	request->attr[request->n_attr++] = attr;
 }
 
 static void command_add_flag(Vx__Request *request, const char *prefix, const char *word,
 			     size_t length)
 {
-	char *flag = heap_zero(strlen(prefix) + length + 1, 1);
+	char *flag = record_alloc(strlen(prefix) + length + 1, 1);
 
 	strcpy(flag, prefix);
 	strncat(flag, word, length);
@@ -180,11 +180,11 @@ static int command_take_options(struct command *command, FILE *err)
 			}
 			break;
 		case OPTION_GROUP:
-			request->group = heap_text(given->argument);
+			request->group = proto_string(given->argument);
 			command->has_group = true;
 			break;
 		case OPTION_TAG:
-			request->task_tag = heap_text(given->argument);
+			request->task_tag = proto_string(given->argument);
 			break;
 		case OPTION_EXTRA:
 			exit_code = command_add_extra(command, given->argument, err);
@@ -218,7 +218,7 @@ static int command_take_words(struct command *command, size_t first, FILE *err)
 		if (key_length > 0) {
 			command_add_attr(request, word, key_length, word + key_length + 1);
 		} else if (word[0] != '\0' || command->scan.word[i][0] == '\0') {
-			request->operand[request->n_operand++] = heap_text(word);
+			request->operand[request->n_operand++] = proto_string(word);
 		}
 	}
 	return 0;
@@ -303,7 +303,7 @@ static int command_check_operands(const struct command *command, FILE *err)
 static void command_take_caller(Vx__Request *request, int argc, char **argv)
 {
 	size_t used = 0;
-	char *line = heap_zero(COMMAND_LINE_MAX, 1);
+	char *line = record_alloc(COMMAND_LINE_MAX, 1);
 
 	for (int i = 0; i < argc && used < COMMAND_LINE_MAX - 1; i++) {
 		int length = snprintf(line + used, COMMAND_LINE_MAX - used, "%s%s",
@@ -315,7 +315,7 @@ static void command_take_caller(Vx__Request *request, int argc, char **argv)
 	request->compat = 2; /* A master of release 0.6.0 would take 0 for a utility of level 1. */
 	request->uid = getuid();
 	request->pid = (uint32_t)getpid();
-	request->txid.data = heap_zero(1, ID_BYTES);
+	request->txid.data = record_alloc(1, ID_BYTES);
 	request->txid.len = ID_BYTES;
 	id_make_txn(request->txid.data);
 }
@@ -381,22 +381,21 @@ static int command_take_verb(struct command *command, FILE *err, size_t *out_fir
 	if (command->verb == NULL) {
 		return command_refuse_verb(tool, name, err);
 	}
-	command->request->tool = heap_text(tool->name);
-	command->request->verb = heap_text(name);
+	command->request->tool = proto_string(tool->name);
+	command->request->verb = proto_string(name);
 	return 0;
 }
 
 static int command_build(struct command *command, int argc, char **argv, FILE *err)
 {
-	Vx__Request *request = heap_zero(1, sizeof(*request));
+	Vx__Request *request = PROTO_NEW(vx__request, Vx__Request);
 	size_t words = command->scan.word_count + SCAN_OPTIONS_MAX;
 	size_t first;
 
-	vx__request__init(request);
 	command->request = request;
-	request->operand = heap_zero(words, sizeof(*request->operand));
-	request->attr = heap_zero(words, sizeof(*request->attr));
-	request->flag = heap_zero(SCAN_OPTIONS_MAX, sizeof(*request->flag));
+	request->operand = record_alloc(words, sizeof(*request->operand));
+	request->attr = record_alloc(words, sizeof(*request->attr));
+	request->flag = record_alloc(SCAN_OPTIONS_MAX, sizeof(*request->flag));
 
 	int exit_code = command_take_verb(command, err, &first);
 
@@ -421,7 +420,7 @@ static enum command_want command_find_want(const struct command *command)
 int command_parse(const struct tool *tool, int argc, char **argv, FILE *err,
 		  struct command **out_command, int *out_exit)
 {
-	struct command *command = heap_zero(1, sizeof(*command));
+	struct command *command = record_alloc(1, sizeof(*command));
 	int exit_code;
 
 	command->tool = tool;
@@ -446,9 +445,7 @@ void command_free(struct command *command)
 	if (command == NULL) {
 		return;
 	}
-	if (command->request != NULL) {
-		vx__request__free_unpacked(command->request, NULL);
-	}
+	proto_free(command->request);
 	scan_free(&command->scan);
 	free(command);
 }
@@ -485,7 +482,7 @@ Vx__Request *command_request(const struct command *command)
 void command_verb_set(const struct command *command, const char *verb)
 {
 	free(command->request->verb);
-	command->request->verb = heap_text(verb);
+	command->request->verb = proto_string(verb);
 }
 
 bool command_is(const struct command *command, enum verb_id id)

@@ -3,11 +3,12 @@
 #include "vxconfigd/cmd/cli/command_scan.h"
 
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 
 const struct tool_option scan_common_options[] = {
 	{ 0, "help", NULL, OPTION_LOCAL, "this text" },
@@ -119,7 +120,7 @@ int scan_words(const struct tool *tool, int argc, char **argv, FILE *err, struct
 	int exit_code = 0;
 
 	memset(scan, 0, sizeof(*scan));
-	scan->word = heap_zero((size_t)argc + 1, sizeof(*scan->word));
+	scan->word = record_alloc((size_t)argc + 1, sizeof(*scan->word));
 	for (int i = 1; i < argc; i++) {
 		if (strlen(argv[i]) > VX_WORD_MAX) { /* a message could not show what is wrong */
 			return complain(err, tool->name, SAY_WORD_TOO_LONG, argv[i], VX_WORD_MAX);

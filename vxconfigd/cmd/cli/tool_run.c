@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/proto.h"
 #include "vxconfigd/cmd/cli/assist_words.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
@@ -122,9 +123,7 @@ int tool_do(const struct tool_io *io, struct command *command, tool_show *show)
 	} else if (reply != NULL) {
 		tool_print_lines(reply, io->out);
 	}
-	if (reply != NULL) {
-		vx__reply__free_unpacked(reply, NULL);
-	}
+	proto_free(reply);
 	return tool_end(io, command, exit_code);
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The utilities that administrators type. Each is a table (tool.h) and a function that runs it;
- * its program is a main() that calls the function with the standard streams.
+ * its program calls the function with the standard streams. The Makefile reads this list.
  */
 #ifndef VX_CMD_UTILITIES_H
 #define VX_CMD_UTILITIES_H
@@ -47,15 +47,5 @@
 	int name##_run(const struct tool_io *io, int argc, char **argv);
 UTILITIES(UTILITY_DECLARE)
 #undef UTILITY_DECLARE
-
-/* main() of a utility. */
-#define UTILITY_MAIN(name) \
-	int main(int argc, char **argv) \
-	{ \
-		struct tool_io io; \
-\
-		tool_io_init(&io); \
-		return name##_run(&io, argc, argv); \
-	}
 
 #endif

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxconfigbackup: save and list backups of the configuration of disk groups. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -8,7 +9,6 @@
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/catalog/backup_catalog.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/unit.h"
@@ -228,7 +228,7 @@ static int backup_run(const struct tool_io *io, const struct command *command)
 		command_has(command, "quiet") ? NULL : "GROUP TIME FILE REMOVED-NEXT COMMAND";
 	struct report report = { .request = command_request(command) };
 
-	report.found = heap_zero(report.request->n_operand, sizeof(*report.found));
+	report.found = record_alloc(report.request->n_operand, sizeof(*report.found));
 	report.output = output_begin(command_has(command, "json"), "backups", column,
 				     VX_COUNT_OF(column), header);
 

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/describe/description.h"
@@ -34,10 +35,7 @@ void history_begin(struct history *history, const Vx__Description *description)
 
 void history_end(struct history *history)
 {
-	for (size_t i = 0; i < history->disk_count; i++) {
-		proto_free(history->disk[i]);
-	}
-	free(history->disk);
+	proto_free_list(history->disk, history->disk_count);
 	free(history->finding);
 	free(history->top);
 	description_index_free(&history->index);
@@ -150,12 +148,7 @@ static bool backup_has_volume(const struct description_index *backup, const Vx__
 
 static bool backup_precedes_removal(const Vx__Description *backup, const char *name)
 {
-	for (size_t i = 0; i < backup->n_removed; i++) {
-		if (strcmp(backup->removed[i], name) == 0) {
-			return true;
-		}
-	}
-	return false;
+	return texts_have(backup->removed, backup->n_removed, name);
 }
 
 static void history_copy_disks(struct history *history, const Vx__Description *backup)

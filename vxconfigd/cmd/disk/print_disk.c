@@ -3,9 +3,11 @@
 #include "vxconfigd/cmd/disk/print_disk.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "base/limits.h"
-#include "vxconfigd/cmd/cli/heap.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/disk/print_disk_vxvm.h"
 #include "vxconfigd/cmd/print/print_policy.h"
@@ -44,7 +46,7 @@ bool print_disk_is_chosen(const struct disk_choice *choice, const Vx__DiskInfo *
 size_t print_disk_sort(const Vx__Reply *reply, const struct disk_choice *choice,
 			      const Vx__DiskInfo ***out_disk)
 {
-	const Vx__DiskInfo **sorted = heap_zero(reply->n_disk, sizeof(*sorted));
+	const Vx__DiskInfo **sorted = record_alloc(reply->n_disk, sizeof(*sorted));
 	size_t count = 0;
 
 	for (size_t i = 0; i < reply->n_disk; i++) {

@@ -4,7 +4,6 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/limits.h"
 #include "vxconfigd/cmd/disk/disk_hardware.h"
@@ -62,13 +61,6 @@ void print_disk_vxvm_list(const Vx__Reply *reply, const struct disk_choice *choi
 	}
 	table_print(table, out);
 	free(disk);
-}
-
-static void print_line(const char *title, const char *text, FILE *out)
-{
-	fputs(title, out);
-	print_text(text, out);
-	fputc('\n', out);
 }
 
 static void print_blocks(const Vx__Reply *reply, const struct disk_choice *choice,

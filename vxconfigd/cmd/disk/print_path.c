@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "vxconfigd/cmd/cli/heap.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_table.h"
 
@@ -44,7 +44,7 @@ static size_t path_disks(const Vx__Reply *reply, struct path_disk **out_disk)
 	for (size_t i = 0; i < reply->n_node; i++) {
 		room += reply->node[i]->io != NULL ? reply->node[i]->io->n_path : 0;
 	}
-	disk = heap_zero(room, sizeof(*disk));
+	disk = record_alloc(room, sizeof(*disk));
 	for (size_t i = 0; i < reply->n_disk; i++) {
 		const Vx__DiskInfo *info = reply->disk[i];
 
@@ -122,7 +122,7 @@ size_t print_path_collect(const Vx__Reply *reply, const struct disk_choice *choi
 			room += path_rows(&disk[i], reply->node[k], NULL);
 		}
 	}
-	*out_row = heap_zero(room, sizeof(**out_row));
+	*out_row = record_alloc(room, sizeof(**out_row));
 	for (size_t i = 0; i < disks; i++) {
 		for (size_t k = 0; k < reply->n_node && path_is_chosen(&disk[i], choice); k++) {
 			count += path_rows(&disk[i], reply->node[k], *out_row + count);

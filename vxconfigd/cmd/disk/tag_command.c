@@ -5,13 +5,13 @@
  */
 #include "vxconfigd/cmd/disk/tag_command.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/limits.h"
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/disk/device_names.h"
 #include "vxconfigd/cmd/operation/operation.h"
@@ -72,7 +72,7 @@ static size_t bare_tag_index(const Vx__Reply *devices, const Vx__Request *typed)
 
 static void request_add_tag(Vx__Request *request, const char *word)
 {
-	char *name = heap_text(word), *value = name;
+	char *name = proto_string(word), *value = name;
 
 	strsep(&value, "=");
 	request_add_attr(request, name, value ?: "");

@@ -6,7 +6,6 @@
 #include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/disk/print_disk.h"
 #include "vxconfigd/cmd/disk/print_dmp.h"
@@ -173,7 +172,8 @@ static int vxdmpadm_show(const struct tool_io *io, const struct command *command
 	const Vx__Request *request = command_request(command);
 	const Vx__DiskInfo **disk;
 	size_t disks = print_disk_sort(reply, &(struct disk_choice){ .group = "" }, &disk);
-	struct dmp_node *node = heap_zero(disks + records_count_disks(records) + 1, sizeof(*node));
+	struct dmp_node *node =
+		record_alloc(disks + records_count_disks(records) + 1, sizeof(*node));
 	size_t count = 0;
 
 	for (; count < disks && disk[count]->device[0] != '\0'; count++) {

@@ -6,7 +6,6 @@
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 
@@ -94,7 +93,7 @@ static bool disk_is_named(const struct reattach *job, const Vx__Dm *dm, bool *fo
 
 static int reattach_group(const struct reattach *job, const Vx__Config *config, bool *found)
 {
-	char **disk = heap_zero(config->n_dm, sizeof(*disk));
+	char **disk = record_alloc(config->n_dm, sizeof(*disk));
 	size_t count = 0;
 	int exit_code = 0;
 
@@ -116,7 +115,7 @@ static int reattach_group(const struct reattach *job, const Vx__Config *config, 
 static int reattach_all(const struct reattach *job)
 {
 	const Vx__Request *typed = command_request(job->command);
-	bool *found = heap_zero(typed->n_operand, sizeof(*found));
+	bool *found = record_alloc(typed->n_operand, sizeof(*found));
 	int exit_code = 0;
 
 	/* A mistyped operand stops the command before it changes anything. */

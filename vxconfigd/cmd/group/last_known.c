@@ -5,11 +5,11 @@
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "base/file_sum.h"
 #include "base/paths.h"
 #include "base/proto.h"
-#include "vxconfigd/cmd/cli/heap.h"
 
 #define NOTES_MAX (4 * 1024 * 1024)
 
@@ -30,16 +30,15 @@ static Vx__CfgState *last_known_read(const char *name)
 
 static Vx__GroupInfo *last_known_group(const Vx__GroupState *state, bool shared)
 {
-	Vx__GroupInfo *group = heap_zero(1, sizeof(*group));
+	Vx__GroupInfo *group = PROTO_NEW(vx__group_info, Vx__GroupInfo);
 
-	vx__group_info__init(group);
-	group->state = heap_text("disabled");
-	group->config = heap_zero(1, sizeof(*group->config));
+	group->state = proto_string("disabled");
+	group->config = record_alloc(1, sizeof(*group->config));
 	vx__config__init(group->config);
-	group->config->dg = heap_zero(1, sizeof(*group->config->dg));
+	group->config->dg = record_alloc(1, sizeof(*group->config->dg));
 	vx__dg__init(group->config->dg);
-	group->config->dg->name = heap_text(state->name);
-	group->config->dg->dgid = heap_text(state->dgid);
+	group->config->dg->name = proto_string(state->name);
+	group->config->dg->dgid = proto_string(state->dgid);
 	group->config->dg->shared = shared;
 	return group;
 }
@@ -56,9 +55,8 @@ static void last_known_add(Vx__Reply *reply, const char *name, bool shared)
 
 Vx__Reply *last_known_groups(void)
 {
-	Vx__Reply *reply = heap_zero(1, sizeof(*reply));
+	Vx__Reply *reply = PROTO_NEW(vx__reply, Vx__Reply);
 
-	vx__reply__init(reply);
 	last_known_add(reply, PATH_GROUP_NOTES, true);
 	last_known_add(reply, PATH_PRIVATE_NOTES, false);
 	return reply;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxdg: manage disk groups. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/errors.h"
@@ -10,7 +11,6 @@
 #include "vxconfigd/cmd/disk/device_names.h"
 #include "vxconfigd/cmd/disk/flush.h"
 #include "vxconfigd/cmd/group/group_verbs.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/group/last_known.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/cli/utilities.h"
@@ -108,7 +108,7 @@ static int vxdg_show_free(const struct command *command, const Vx__Reply *reply,
 	const Vx__Request *request = command_request(command);
 	const struct free_choice choice = { request->group, request->operand, request->n_operand,
 					    command_is(command, VERB_vxdg_spare), command_is(command, VERB_vxdg_nohotuse) };
-	bool *found = heap_zero(request->n_operand, sizeof(*found));
+	bool *found = record_alloc(request->n_operand, sizeof(*found));
 	int exit_code;
 
 	for (size_t i = 0; i < request->n_operand; i++) {
@@ -261,8 +261,6 @@ int vxdg_run(const struct tool_io *io, int argc, char **argv)
 	if (exit_code == vx_exit_code(-VX_E_NOGROUP) && command_is(command, VERB_vxdg_destroy)) {
 		exit_code = vx_exit_code(-VX_E_NOTFOUND);
 	}
-	if (reply != NULL) {
-		vx__reply__free_unpacked(reply, NULL);
-	}
+	proto_free(reply);
 	return tool_end(io, command, exit_code);
 }

@@ -4,11 +4,12 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
 #include "base/id.h"
 #include "base/limits.h"
-#include "vxconfigd/cmd/cli/heap.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/print/print_table.h"
@@ -108,7 +109,7 @@ static void audit_collect(const Vx__Reply *reply, const char *group, struct audi
 	for (size_t i = 0; i < reply->n_node; i++) {
 		room += reply->node[i]->io != NULL ? reply->node[i]->io->n_audit : 0;
 	}
-	*list = (struct audit_list){ .row = heap_zero(room + 1, sizeof(*list->row)) };
+	*list = (struct audit_list){ .row = record_alloc(room + 1, sizeof(*list->row)) };
 	for (size_t i = 0; i < groups; i++) {
 		audit_add_group(list, sorted[i]->config);
 	}

@@ -6,6 +6,7 @@
 #include "base/process/daemon.h"
 #include "base/errors.h"
 #include "base/limits.h"
+#include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/check/check.h"
 #include "vxconfigd/cmd/cli/complain.h"
@@ -228,8 +229,6 @@ int vxdctl_run(const struct tool_io *io, int argc, char **argv)
 		   strcmp(command_request(command)->verb, "mode") == 0) {
 		fprintf(io->out, "mode: not-running\n"); /* a mode like the others, for scripts */
 	}
-	if (reply != NULL) {
-		vx__reply__free_unpacked(reply, NULL);
-	}
+	proto_free(reply);
 	return tool_end(io, command, exit_code);
 }

@@ -2,11 +2,12 @@
 /* vxtask pause, resume, set and abort. */
 #include "vxconfigd/cmd/operation/task_control.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/id.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/print_task.h"
 #include "vxconfigd/metadata/snapshot/fill_task.h"
 
@@ -81,8 +82,6 @@ int task_control(const struct tool_io *io, const struct command *command)
 		}
 	}
 	free(row);
-	if (reply != NULL) {
-		vx__reply__free_unpacked(reply, NULL);
-	}
+	proto_free(reply);
 	return exit_code;
 }

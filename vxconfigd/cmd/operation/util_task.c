@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxtask: what runs in the background on all nodes, and how. */
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/default_group.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/print_task.h"
 #include "vxconfigd/cmd/operation/progress_bars.h"
 #include "vxconfigd/cmd/operation/task_control.h"
@@ -122,9 +122,7 @@ static int vxtask_loop(const struct tool_io *io, const struct command *command, 
 			tool_warn_silent(command, reply, io->err);
 			count = vxtask_show(io, command, reply, header, bars);
 		}
-		if (reply != NULL) {
-			vx__reply__free_unpacked(reply, NULL);
-		}
+		proto_free(reply);
 		if (exit_code != 0) {
 			return exit_code;
 		}

@@ -3,8 +3,10 @@
 #include "vxconfigd/cmd/print/listing.h"
 
 #include <assert.h>
+#include <stdlib.h>
+#include <string.h>
 
-#include "vxconfigd/cmd/cli/heap.h"
+#include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
 
 struct listing_maker {
@@ -266,7 +268,7 @@ static void listing_choose(struct listing_maker *maker, const struct listing_ite
 static struct listing_item *listing_sort(enum listing_class class, void *const *records,
 					 size_t count, int (*compare)(const void *, const void *))
 {
-	struct listing_item *item = heap_zero(count, sizeof(*item));
+	struct listing_item *item = record_alloc(count, sizeof(*item));
 
 	for (size_t i = 0; i < count; i++) {
 		item[i].class = class;
@@ -321,7 +323,7 @@ void listing_make(struct listing *list, const Vx__Config *config,
 	list->plex = listing_sort(LISTING_PLEX, plex, config->n_plex, listing_compare_plexes);
 	list->sd = listing_sort(LISTING_SD, sd, config->n_sd, listing_compare_subdisks);
 	/* each record occurs at most once: below another one or for itself */
-	list->item = heap_zero(1 + config->n_dm + config->n_vol + config->n_plex + config->n_sd,
+	list->item = record_alloc(1 + config->n_dm + config->n_vol + config->n_plex + config->n_sd,
 			       sizeof(*list->item));
 	listing_choose_sorted(&maker, LISTING_DG, dg, config->dg != NULL ? 1 : 0);
 	listing_choose_sorted(&maker, LISTING_DM, dm, config->n_dm);

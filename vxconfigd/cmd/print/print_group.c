@@ -3,9 +3,11 @@
 #include "vxconfigd/cmd/print/print_group.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "base/limits.h"
-#include "vxconfigd/cmd/cli/heap.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_policy.h"
 #include "vxconfigd/cmd/print/print_table.h"
@@ -22,7 +24,7 @@ static int print_group_compare(const void *left, const void *right)
 
 size_t print_group_sort(const Vx__Reply *reply, const char *group, const Vx__GroupInfo ***out_group)
 {
-	const Vx__GroupInfo **sorted = heap_zero(reply->n_group, sizeof(*sorted));
+	const Vx__GroupInfo **sorted = record_alloc(reply->n_group, sizeof(*sorted));
 	size_t count = 0;
 
 	for (size_t i = 0; i < reply->n_group; i++) {

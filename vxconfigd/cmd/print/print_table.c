@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Columns of text: each as wide as its longest cell, and never narrower than the original's. */
+#include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/cmd/print/print_table.h"
 
 #include <assert.h>
 #include <stdarg.h>
-
-#include "vxconfigd/cmd/cli/heap.h"
+#include <stdlib.h>
+#include <string.h>
 
 #define TABLE_COLUMNS_MAX 16
 #define TABLE_CELL_MAX 512
@@ -37,7 +38,7 @@ static void table_make_room(struct table *table)
 
 struct table *table_new(const struct table_column *column, size_t count)
 {
-	struct table *table = heap_zero(1, sizeof(*table));
+	struct table *table = record_alloc(1, sizeof(*table));
 
 	assert(count > 0 && count <= TABLE_COLUMNS_MAX);
 	memcpy(table->column, column, count * sizeof(*column));
@@ -50,7 +51,7 @@ struct table *table_new(const struct table_column *column, size_t count)
 static char *table_escape(const char *text)
 {
 	size_t size = strlen(text) * strlen("\\xNN") + 1;
-	char *shown = heap_zero(size, 1);
+	char *shown = record_alloc(size, 1);
 
 	text_escape(text, shown, size);
 	return shown;
@@ -148,4 +149,11 @@ void table_print(struct table *table, FILE *out)
 	}
 	free(table->row);
 	free(table);
+}
+
+void print_line(const char *title, const char *text, FILE *out)
+{
+	fputs(title, out);
+	print_text(text, out);
+	fputc('\n', out);
 }

@@ -31,5 +31,6 @@ void table_print(struct table *table, FILE *out);
 
 /* Prints text that a user gave, escaped as by text_escape(). Every cell is escaped, too. */
 void print_text(const char *text, FILE *out);
+void print_line(const char *title, const char *text, FILE *out);
 
 #endif

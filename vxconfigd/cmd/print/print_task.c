@@ -4,13 +4,15 @@
 
 #include <ctype.h>
 #include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/format/cow_size.h"
 #include "base/format/drl_size.h"
 #include "base/limits.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/cli/default_group.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/cli/words.h"
@@ -208,7 +210,7 @@ static int task_compare_nodes(const void *left, const void *right)
 /* By their names, whoever answered first. */
 static void task_take_nodes(struct task_collector *collector, const Vx__Reply *reply)
 {
-	Vx__NodeReport **node = heap_zero(reply->n_node, sizeof(Vx__NodeReport *));
+	Vx__NodeReport **node = record_alloc(reply->n_node, sizeof(Vx__NodeReport *));
 
 	for (size_t i = 0; i < reply->n_node; i++) {
 		node[i] = reply->node[i];
@@ -234,7 +236,7 @@ size_t print_task_collect(const Vx__Reply *reply, const struct task_choice *choi
 	for (size_t i = 0; i < reply->n_node; i++) {
 		room += task_room(reply->node[i]->io);
 	}
-	collector.row = heap_zero(room, sizeof(*collector.row));
+	collector.row = record_alloc(room, sizeof(*collector.row));
 	task_take_nodes(&collector, reply);
 	if (reply->n_node == 0) {
 		task_take_report(&collector, "-", reply->io);
@@ -335,13 +337,6 @@ void print_task_list(const struct task_row *row, size_t count, bool header, FILE
 	table_print(table, out);
 }
 
-static void print_task_line(const char *label, const char *text, FILE *out)
-{
-	fputs(label, out);
-	print_text(text, out);
-	fputc('\n', out);
-}
-
 static void print_task_change(const struct task_row *row, FILE *out)
 {
 	const Vx__Task *task = row->task;
@@ -349,14 +344,14 @@ static void print_task_change(const struct task_row *row, FILE *out)
 
 	fprintf(out, "Task:      - %s\n", print_task_state(task));
 	fprintf(out, "Type:      %s\n", task->type);
-	print_task_line("Operation: ", task->author->command_line, out);
+	print_line("Operation: ", task->author->command_line, out);
 	fprintf(out, "Group:     %s\n", task->group);
 	fprintf(out, "Node:      %s\n", row->node);
 	fprintf(out, "Typed by:  %s (pid %" PRIu32 ")\n", word_user(task->author->uid, user),
 		task->author->pid);
 	fprintf(out, "Wait time: %" PRIu64 ".%03" PRIu64 " seconds\n", task->elapsed_ms / 1000,
 		task->elapsed_ms % 1000);
-	print_task_line("Waits for: ", task->waits_for, out);
+	print_line("Waits for: ", task->waits_for, out);
 }
 
 /*
@@ -401,7 +396,7 @@ void print_task_long(const struct task_row *row, size_t count, const Vx__Reply *
 		fprintf(out, "Task:      %" PRIu64 " %s\n", task->id, print_task_state(task));
 		fprintf(out, "Type:      %s\n", task->type);
 		if (task->tag[0] != '\0') {
-			print_task_line("Tag:       ", task->tag, out);
+			print_line("Tag:       ", task->tag, out);
 		}
 		fprintf(out, "Operation: %s %s%s%s DG %s\n", print_task_operation(task),
 			task->volume, task->plex[0] != '\0' ? " " : "", task->plex, task->group);
@@ -419,7 +414,7 @@ void print_task_long(const struct task_row *row, size_t count, const Vx__Reply *
 			fprintf(out, "Rate:      %s\n", rate);
 		}
 		if (task->full_reason[0] != '\0') {
-			print_task_line("Full copy: ", task->full_reason, out);
+			print_line("Full copy: ", task->full_reason, out);
 		}
 		if (task->waits_for[0] != '\0') {
 			fprintf(out, "Waits for: %s\n", task->waits_for);

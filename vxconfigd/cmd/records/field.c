@@ -4,6 +4,8 @@
 
 #include <inttypes.h>
 #include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "base/errors.h"
 #include "base/format/map_size.h"
@@ -11,7 +13,6 @@
 #include "base/model/volume.h"
 #include "base/proto.h"
 #include "base/text.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
 #include "vxconfigd/cmd/print/no_device.h"
 #include "vxconfigd/cmd/print/print_link.h"
@@ -453,7 +454,7 @@ void field_restrict(struct field *field, enum listing_class class)
 void field_values_add(struct field_values *values, enum field_kind kind, uint64_t number,
 		      const char *text)
 {
-	const struct field_value value = { kind, number, text != NULL ? heap_text(text) : NULL };
+	const struct field_value value = { kind, number, text != NULL ? proto_string(text) : NULL };
 
 	PROTO_ADD(values->value, values->count, value);
 }
@@ -470,7 +471,7 @@ void field_values_free(struct field_values *values)
 static void values_add_tags(Vx__Tag *const *tag, size_t count, struct field_values *values)
 {
 	for (size_t i = 0; i < count; i++) {
-		char *text = heap_zero(strlen(tag[i]->name) + strlen(tag[i]->value) + 2, 1);
+		char *text = record_alloc(strlen(tag[i]->name) + strlen(tag[i]->value) + 2, 1);
 
 		sprintf(text, "%s%s%s", tag[i]->name, tag[i]->value[0] != '\0' ? "=" : "",
 			tag[i]->value);

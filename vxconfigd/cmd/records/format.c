@@ -4,10 +4,11 @@
 
 #include <ctype.h>
 #include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "base/errors.h"
 #include "base/proto.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/print/unit.h"
 
@@ -165,8 +166,8 @@ int format_parse(const char *text, struct format **out_format, struct syntax_err
 		return syntax_fail(error, text, text + FORMAT_BYTES_MAX,
 				   "a format has at most %d bytes", FORMAT_BYTES_MAX);
 	}
-	format = heap_zero(1, sizeof(*format));
-	format->piece = heap_zero(strlen(text), sizeof(*format->piece));
+	format = record_alloc(1, sizeof(*format));
+	format->piece = record_alloc(strlen(text), sizeof(*format->piece));
 	format->classes = parse_classes(&parser);
 	while (*parser.at != '\0') {
 		if (parse_piece(&parser, &format->piece[format->piece_count++]) != 0) {

@@ -11,11 +11,13 @@
  *	operand  = "(" either ")" | NUMBER | STRING | WORD | FIELD | REGEX
  */
 #include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "base/errors.h"
+#include "base/proto.h"
 #include "base/size.h"
 #include "base/text.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
 #include "vxconfigd/cmd/records/pattern_tree.h"
 #include "vxconfigd/describe/attribute.h"
@@ -35,7 +37,7 @@ static struct pattern_node *parse_either(struct parser *parser);
 static struct pattern_node *node_new(struct parser *parser, enum pattern_op op,
 				     struct pattern_node *left, struct pattern_node *right)
 {
-	struct pattern_node *node = heap_zero(1, sizeof(*node));
+	struct pattern_node *node = record_alloc(1, sizeof(*node));
 
 	node->op = op;
 	node->left = left;
@@ -196,7 +198,7 @@ static struct pattern_node *parse_regex(struct parser *parser, struct pattern_no
 	if (regex_too_costly(text) != NULL) {
 		return FAIL(parser, start, "regular expression: %s", regex_too_costly(text));
 	}
-	regex = heap_zero(1, sizeof(*regex));
+	regex = record_alloc(1, sizeof(*regex));
 	code = regcomp(regex, text, REG_EXTENDED | REG_NOSUB);
 	if (code != 0) {
 		regerror(code, regex, text, sizeof(text));
@@ -528,7 +530,7 @@ int pattern_parse(const char *text, unsigned int classes, struct pattern **out_p
 		return syntax_fail(error, text, text + PATTERN_BYTES_MAX,
 				   "a pattern has at most %d bytes", PATTERN_BYTES_MAX);
 	}
-	parser.pattern = heap_zero(1, sizeof(*parser.pattern));
+	parser.pattern = record_alloc(1, sizeof(*parser.pattern));
 	root = node_as_test(&parser, parse_either(&parser));
 	if (root != NULL && *parser_peek(&parser) != '\0') {
 		root = FAIL(&parser, parser.at, "expected an operator or the end of the pattern");

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxprint: show the records of disk groups. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/no_device.h"
 #include "vxconfigd/cmd/records/open_volumes.h"
@@ -245,7 +245,7 @@ static int vxprint_show(struct vxprint *job, const Vx__Reply *reply, FILE *out, 
 {
 	const struct command *command = job->command;
 	const Vx__Request *request = command_request(command);
-	bool *found = heap_zero(request->n_operand, sizeof(*found));
+	bool *found = record_alloc(request->n_operand, sizeof(*found));
 	bool json = command_has(command, "json"), first = true;
 	struct json_object *root = json ? json_object_new_object() : NULL;
 	struct json_object *groups = json ? json_list(root, "groups") : NULL;

@@ -6,6 +6,8 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <qb/qbutil.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -14,8 +16,8 @@
 #include "base/format/sector_ranges.h"
 #include "base/model/new_space.h"
 #include "base/model/volume.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/disk/plex_reader.h"
 #include "vxconfigd/cmd/operation/progress_bars.h"
 #include "vxconfigd/cmd/rescue/rescue_mirrors.h"
@@ -152,10 +154,6 @@ static void column_choose(struct copy *copy, const Vx__Vol *part)
 				       column->mirrors.plex[i]->name, state);
 		}
 	}
-	if (part->blank != 0 || part->undecided_len != 0 ||
-	    (!job->group->is_newest && volume_awaits_pass(copy->config, part))) {
-		(void)complain(copy->err, TOOL, SAY_RESCUE_BLANK, part->name);
-	}
 }
 
 static void columns_choose(struct copy *copy)
@@ -165,7 +163,8 @@ static void columns_choose(struct copy *copy)
 	for_each_plex_of (plex, copy->config, vol) {
 		copy->top = vol->layered ? plex : NULL;
 	}
-	copy->column = heap_zero(copy->top != NULL ? copy->top->columns : 1, sizeof(*copy->column));
+	copy->column =
+		record_alloc(copy->top != NULL ? copy->top->columns : 1, sizeof(*copy->column));
 	for_each_part (part, copy->config, vol) {
 		if (!part->layered) {
 			column_choose(copy, part);
@@ -380,7 +379,8 @@ int rescue_copy(const struct tool_io *io, const struct rescue_job *job)
 	struct copy copy = { .job = job, .config = job->group->info.config, .err = io->err };
 	struct target target = { .fd = -1 };
 	char reason[VX_REASON_MAX];
-	const char *obstacle = mirrors_obstacle(job->group, job->vol, job->named, reason);
+	const char *obstacle =
+		mirrors_obstacle(job->group, job->vol, job->named, job->takes_old_bytes, reason);
 	int exit_code = 0;
 
 	if (obstacle != NULL) {

@@ -12,7 +12,7 @@ struct rescue_job {
 	const char *name;   /* GROUP/VOLUME */
 	const char *named;  /* as mirrors_choose() takes it */
 	const char *target; /* "-": standard output */
-	bool overwrites, is_dry_run, is_verbose;
+	bool overwrites, is_dry_run, is_verbose, takes_old_bytes;
 };
 
 /* Returns the exit code. */

@@ -4,6 +4,7 @@
 
 #include <blkid.h>
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -13,7 +14,6 @@
 #include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/disk/disk_io.h"
 #include "vxconfigd/format/history.h"
 #include "vxconfigd/format/salvage.h"
@@ -133,7 +133,7 @@ static struct rescue_group *group_of(struct rescue_groups *groups, const struct 
 		}
 	}
 
-	struct rescue_group *group = heap_zero(1, sizeof(*group));
+	struct rescue_group *group = record_alloc(1, sizeof(*group));
 
 	group->name = label->group;
 	group->dgid = label->dgid;
@@ -157,7 +157,7 @@ static void group_add(struct rescue_group *group, struct rescue_disk *disk)
 
 static void device_add(struct rescue_groups *groups, const char *path, bool is_named, FILE *err)
 {
-	struct rescue_disk *disk = heap_zero(1, sizeof(*disk));
+	struct rescue_disk *disk = record_alloc(1, sizeof(*disk));
 	struct disk_io *io = NULL;
 	const int error =
 		disk_io_open(path, "", DISK_IO_READ, &io, disk->reason) ?: disk_read(io, disk);
@@ -165,7 +165,7 @@ static void device_add(struct rescue_groups *groups, const char *path, bool is_n
 	const bool is_no_disk = io == NULL && !is_named && error != -EACCES;
 
 	disk_io_close(io);
-	disk->path = heap_text(path);
+	disk->path = proto_string(path);
 	if (error == 0) {
 		group_add(group_of(groups, &disk->label), disk);
 		return;
@@ -410,7 +410,7 @@ int rescue_group_read(struct rescue_group *group, FILE *err)
 		return complain(err, TOOL, SAY_RESCUE_UNREADABLE, group->name, reason);
 	}
 
-	struct copies_found *found = heap_zero(1, sizeof(*found));
+	struct copies_found *found = record_alloc(1, sizeof(*found));
 	const size_t usable = members_decide(&members, err, found);
 	int exit_code = 0;
 

@@ -5,10 +5,9 @@
 #include <string.h>
 
 #include "base/format/cow_size.h"
-#include "base/model/backup_tags.h"
-#include "base/model/volume.h"
 #include "base/text.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 
 const char *mirror_state(const struct rescue_group *group, const Vx__Plex *plex)
 {
@@ -59,7 +58,7 @@ struct mirror_choice mirrors_choose(const struct rescue_group *group, const Vx__
 	return wanted.count > 0 ? wanted : current;
 }
 
-static const char *volume_obstacle(const Vx__Vol *vol)
+static const char *volume_obstacle(const Vx__Vol *vol, enum volume_lack lacks)
 {
 	if (volume_is_cached(vol)) {
 		return "it is a space-optimized snapshot, whose data lies in its origin and its "
@@ -73,7 +72,7 @@ static const char *volume_obstacle(const Vx__Vol *vol)
 				 "lies "
 				 "only in its origin";
 	}
-	if (volume_awaits_image(vol)) {
+	if ((lacks & LACKS_IMAGE) != 0) {
 		return "a restore by vxbackup has not ended, so it has only a part of that backup";
 	}
 	if (vol->store != NULL) {
@@ -82,16 +81,29 @@ static const char *volume_obstacle(const Vx__Vol *vol)
 	if (vol->upper_rid != 0) {
 		return "it is only one column of a layered volume";
 	}
-	return vol->zeroing != 0 ? "it was being filled with zeroes, and has no data" : NULL;
+	if ((lacks & LACKS_ALL) != 0) {
+		return "it was being filled with zeroes, and has no data";
+	}
+	return lacks != 0 ? "its new space was still being zeroed; with init=active the copy has "
+			    "the disks' old bytes there"
+			  : NULL;
 }
 
 const char *mirrors_obstacle(const struct rescue_group *group, const Vx__Vol *vol,
-			     const char *named, char out_reason[VX_REASON_MAX])
+			     const char *named, bool takes_old_bytes,
+			     char out_reason[VX_REASON_MAX])
 {
 	const Vx__Config *config = group->info.config;
+	/* The copy gets the zeroes of a pass, unless a newer configuration may have ended that
+	 * (V244). */
+	const enum volume_lack harmless = takes_old_bytes
+						  ? LACKS_PASS | LACKS_FIRST_SYNC | LACKS_DECISION
+					  : group->is_newest ? LACKS_PASS
+							     : 0;
+	const char *obstacle = volume_obstacle(vol, volume_lacks(config, vol) & ~harmless);
 
-	if (volume_obstacle(vol) != NULL) {
-		return volume_obstacle(vol);
+	if (obstacle != NULL) {
+		return obstacle;
 	}
 	for (const char *rest = named; *rest != '\0'; rest = text_list_next(rest)) {
 		char name[VX_WORD_MAX + 1];

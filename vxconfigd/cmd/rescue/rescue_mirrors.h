@@ -22,6 +22,7 @@ struct mirror_choice mirrors_choose(const struct rescue_group *group, const Vx__
 				    const char *named);
 /* Returns why the volume cannot be copied, which may be out_reason, or NULL. */
 const char *mirrors_obstacle(const struct rescue_group *group, const Vx__Vol *vol,
-			     const char *named, char out_reason[VX_REASON_MAX]);
+			     const char *named, bool takes_old_bytes,
+			     char out_reason[VX_REASON_MAX]);
 
 #endif

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxrescue: list and copy the volumes on disks, without a daemon or a cluster. */
-#include "base/model/volume.h"
+#include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_table.h"
@@ -12,6 +11,9 @@
 #include "vxconfigd/cmd/rescue/rescue_copy.h"
 #include "vxconfigd/cmd/rescue/rescue_mirrors.h"
 #include "vxconfigd/metadata/record/record.h"
+
+#include <stdlib.h>
+#include <string.h>
 
 static const struct tool_option vxrescue_options[] = {
 	{ 'f', "force", NULL, OPTION_LOCAL, "overwrite a target that exists" },
@@ -80,7 +82,8 @@ static void group_describe(struct json_object *object, const struct rescue_group
 
 		json_add_text(volume, "name", vol->name);
 		json_add_number(volume, "length", vol->len);
-		json_add_text(volume, "refusal", mirrors_obstacle(group, vol, "", reason) ?: "");
+		json_add_text(volume, "refusal",
+			      mirrors_obstacle(group, vol, "", false, reason) ?: "");
 
 		struct json_object *mirrors = json_list(volume, "mirrors");
 
@@ -194,8 +197,8 @@ static int copy_run(const struct tool_io *io, const struct command *command,
 		    const struct rescue_groups *groups)
 {
 	const Vx__Request *request = command_request(command);
-	char *name = heap_text(request->operand[0]), *volume = name;
-	char *named = heap_text(request_attr(request, "plex") ?: "");
+	char *name = proto_string(request->operand[0]), *volume = name;
+	char *named = proto_string(request_attr(request, "plex") ?: "");
 	struct rescue_group *group = NULL;
 	int exit_code = group_select(groups, strsep(&volume, "/"), io->err, &group);
 
@@ -209,6 +212,8 @@ static int copy_run(const struct tool_io *io, const struct command *command,
 			.name = request->operand[0],
 			.named = named,
 			.target = request->operand[1],
+			.takes_old_bytes =
+				strcmp(request_attr(request, "init") ?: "", "active") == 0,
 			.overwrites = command_has(command, "force"),
 			.is_dry_run = command_has(command, "dry-run"),
 			.is_verbose = command_has(command, "verbose"),

@@ -3,7 +3,6 @@
 #include "vxconfigd/cmd/snapshot/print_snapshot.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/limits.h"
 #include "base/model/records.h"

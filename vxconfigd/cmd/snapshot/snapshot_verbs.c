@@ -7,7 +7,6 @@
  */
 #include "vxconfigd/cmd/snapshot/snapshot_verbs.h"
 
-#include <inttypes.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,13 +19,11 @@
 #include "base/timeouts.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/print/listing.h"
 #include "vxconfigd/cmd/print/output.h"
-#include "vxconfigd/cmd/print/print_record.h"
 #include "vxconfigd/cmd/snapshot/print_snapshot.h"
 #include "vxconfigd/cmd/snapshot/restore_cost.h"
 #include "vxconfigd/cmd/snapshot/snapshot_diff.h"
@@ -608,7 +605,7 @@ static int verb_list(const struct run *run)
 		return exit_code;
 	}
 
-	bool *found = heap_zero(run->typed->n_operand, sizeof(*found));
+	bool *found = record_alloc(run->typed->n_operand, sizeof(*found));
 
 	print_snapshots(reply, run->typed, found, command_has(run->command, "json"), run->io->out);
 	exit_code = tool_missing(run->command, found, run->io->err);

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "base/model/volume.h"
-#include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/utilities.h"

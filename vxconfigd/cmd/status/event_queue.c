@@ -5,9 +5,10 @@
 #include <pthread.h>
 
 #include <json-c/json_object.h>
+#include <stdlib.h>
 
 #include "base/facts.h"
-#include "vxconfigd/cmd/cli/heap.h"
+#include "base/proto.h"
 
 struct event_queue {
 	bool (*consume)(void *ctx, struct json_object *event);
@@ -52,12 +53,12 @@ static void *queue_run(void *ctx)
 struct event_queue *
 event_queue_new(size_t capacity, bool (*consume)(void *ctx, struct json_object *event), void *ctx)
 {
-	struct event_queue *queue = heap_zero(1, sizeof(*queue));
+	struct event_queue *queue = record_alloc(1, sizeof(*queue));
 
 	queue->consume = consume;
 	queue->ctx = ctx;
 	queue->capacity = capacity;
-	queue->ring = (struct json_object **)heap_zero(capacity, sizeof(struct json_object *));
+	queue->ring = (struct json_object **)record_alloc(capacity, sizeof(struct json_object *));
 	pthread_mutex_init(&queue->lock, NULL);
 	pthread_cond_init(&queue->filled, NULL);
 	if (pthread_create(&queue->thread, NULL, queue_run, queue) != 0) {

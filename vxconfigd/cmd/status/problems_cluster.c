@@ -4,7 +4,6 @@
 
 #include "base/text.h"
 #include "vxconfigd/cmd/check/check_rules.h"
-#include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/output.h"
 #include "vxconfigd/cmd/status/problems.h"
 

@@ -4,12 +4,13 @@
 
 #include <ctype.h>
 #include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/stat_select.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_table.h"
 #include "vxconfigd/cmd/print/unit.h"
@@ -72,7 +73,7 @@ static void stat_related_add(void *ctx, char type, const char *name)
 
 	(void)type;
 	snprintf(key, sizeof(key), "%s/%s", related->group, name);
-	PROTO_ADD(related->key, related->count, heap_text(key));
+	PROTO_ADD(related->key, related->count, proto_string(key));
 }
 
 static int stat_compare_keys(const void *left, const void *right)
@@ -243,7 +244,7 @@ static int stat_check_nodes(const Vx__Reply *reply, const char *nodes, FILE *err
 static struct stat_set stat_set_of(const struct stat_choice *choice, const struct stat_related *related,
 				   const Vx__IodReport *report)
 {
-	struct stat_set set = { heap_zero(report->n_stat + 1, sizeof(*set.row)), 0 };
+	struct stat_set set = { record_alloc(report->n_stat + 1, sizeof(*set.row)), 0 };
 
 	stat_take(&set, choice, related, report);
 	qsort(set.row, set.count, sizeof(*set.row), stat_compare);
@@ -296,7 +297,7 @@ int stat_set_make(const Vx__Reply *before, const Vx__Reply *reply, const struct 
 	for (size_t i = 0; i < reply->n_node; i++) {
 		room += reply->node[i]->io != NULL ? reply->node[i]->io->n_stat : 0;
 	}
-	set.row = heap_zero(room + 1, sizeof(*set.row));
+	set.row = record_alloc(room + 1, sizeof(*set.row));
 	for (size_t i = 0; i < reply->n_node; i++) {
 		const Vx__NodeReport *node = reply->node[i];
 
@@ -339,7 +340,7 @@ static bool stat_goes_on(const struct stat_row *before, const struct stat_row *n
 void stat_set_between(const struct stat_set *before, const struct stat_set *now,
 		      struct stat_set *out_set)
 {
-	out_set->row = heap_zero(now->count, sizeof(*out_set->row));
+	out_set->row = record_alloc(now->count, sizeof(*out_set->row));
 	out_set->count = now->count;
 	for (size_t i = 0; i < now->count; i++) {
 		struct stat_row *row = &out_set->row[i];

@@ -5,7 +5,6 @@
 #include <sys/param.h>
 
 #include "base/model/backup_tags.h"
-#include "base/model/volume.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/status/status_model.h"
 #include "vxconfigd/metadata/record/disk_tags.h"

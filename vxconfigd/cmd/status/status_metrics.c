@@ -6,8 +6,10 @@
 #include <stddef.h>
 
 #include <json-c/json_object.h>
+#include <stdlib.h>
+#include <string.h>
 
-#include "vxconfigd/cmd/cli/heap.h"
+#include "base/proto.h"
 
 #define LABELS_MAX 2048
 /* The histograms have every second class of the counters: 16 us, 64 us, and so on up to 4.2 s. */
@@ -238,7 +240,7 @@ static struct io_objects io_objects_find(const struct metrics *metrics, const Vx
 					 bool disks)
 {
 	struct io_objects found = { disks ? "disk" : "volume",
-				    heap_zero(io->n_stat, sizeof(struct io_object)), 0 };
+				    record_alloc(io->n_stat, sizeof(struct io_object)), 0 };
 	struct json_object *disk_by_id = facts_new();
 
 	for (size_t i = 0; i < fact_count(metrics->model, "disks"); i++) {
@@ -259,7 +261,7 @@ static struct io_objects io_objects_find(const struct metrics *metrics, const Vx
 		labels_add(&labels, "group", disks ? fact_text(disk, "group") : stat->group);
 		labels_add(&labels, found.kind, disks ? fact_text(disk, "name") : stat->name);
 		found.object[found.count++] =
-			(struct io_object){ stat->counters, heap_text(labels.text) };
+			(struct io_object){ stat->counters, proto_string(labels.text) };
 	}
 	json_object_put(disk_by_id);
 	return found;

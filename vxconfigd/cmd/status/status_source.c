@@ -5,6 +5,8 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include <json-c/json_object.h>
@@ -18,7 +20,6 @@
 #include "base/proto.h"
 #include "base/timeouts.h"
 #include "vxconfigd/cmd/check/check_gather.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/output.h"
 
 static const struct {
@@ -48,7 +49,7 @@ const char *status_daemon_name(enum status_daemon daemon)
 
 struct status_source *status_source_new(uint32_t answer_ms)
 {
-	struct status_source *source = heap_zero(1, sizeof(*source));
+	struct status_source *source = record_alloc(1, sizeof(*source));
 
 	source->answer_ms = answer_ms;
 	(void)gethostname(source->replies.host, sizeof(source->replies.host) - 1);

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The groups, disks and volumes of the model. */
+#include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "base/format/remote_path.h"
-#include "base/format/cow_size.h"
 #include "base/format/sector_ranges.h"
 #include "base/model/volume.h"
+#include "base/proto.h"
 #include "vxconfigd/api/failing_reason.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/words.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
@@ -17,6 +18,7 @@
 #include "vxconfigd/metadata/record/disk_tags.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/volume/failure_domain.h"
+#include "vxconfigd/metadata/volume/new_space.h"
 #include "vxconfigd/metadata/volume/relayout.h"
 #include "vxconfigd/metadata/volume/undecided.h"
 
@@ -363,7 +365,7 @@ static bool disk_has_failed(const Vx__GroupInfo *info, size_t index)
 
 bool *status_failed_disks(const Vx__GroupInfo *info)
 {
-	bool *has_failed = heap_zero(info->config->n_dm, sizeof(*has_failed));
+	bool *has_failed = record_alloc(info->config->n_dm, sizeof(*has_failed));
 
 	for (size_t i = 0; i < info->config->n_dm; i++) {
 		has_failed[i] = disk_has_failed(info, i);
@@ -392,7 +394,9 @@ static void add_availability(const struct storage *storage)
 		const bool waits = list[i].cause != vol;
 		struct json_object *volume = storage->volume[i];
 
-		json_add_bool(volume, "readable", condition == VOLUME_READABLE);
+		json_add_bool(volume, "readable",
+			      condition == VOLUME_READABLE &&
+				      (volume_lacks(storage->config, vol) & LACKS_DECISION) == 0);
 		json_add_number(volume, "failures_tolerated",
 				availability_failures_tolerated(&list[i]));
 		json_add_text(volume, "waits_for", waits ? list[i].cause->name : "");
@@ -574,9 +578,9 @@ static void add_group_objects(struct json_object *model, const Vx__GroupInfo *in
 		.info = info,
 		.config = config,
 		.time_s = (uint64_t)fact_number(model, "time_ms") / 1000,
-		.disk = heap_zero(config->n_dm, sizeof(*storage.disk)),
-		.volume = heap_zero(config->n_vol, sizeof(struct json_object *)),
-		.plex = heap_zero(config->n_plex, sizeof(*storage.plex)),
+		.disk = record_alloc(config->n_dm, sizeof(*storage.disk)),
+		.volume = record_alloc(config->n_vol, sizeof(struct json_object *)),
+		.plex = record_alloc(config->n_plex, sizeof(*storage.plex)),
 	};
 
 	for (size_t i = 0; i < config->n_dm; i++) {

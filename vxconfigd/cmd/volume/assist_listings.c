@@ -3,6 +3,7 @@
 #include "vxconfigd/cmd/volume/assist_listings.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/limits.h"
@@ -10,7 +11,6 @@
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/usage.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
@@ -172,7 +172,7 @@ int assist_list_tags(const struct tool_io *io, const struct command *command)
 	if (exit_code != 0) {
 		return exit_code;
 	}
-	list.found = heap_zero(request->n_operand, sizeof(*list.found));
+	list.found = record_alloc(request->n_operand, sizeof(*list.found));
 	tags_print(command, &list, reply, io->out);
 	exit_code = tool_missing(command, list.found, io->err);
 	free(list.found);

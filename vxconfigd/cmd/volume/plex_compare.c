@@ -5,7 +5,6 @@
  */
 #include "vxconfigd/cmd/volume/plex_compare.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

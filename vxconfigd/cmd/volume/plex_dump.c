@@ -20,13 +20,10 @@
 static int dump_range(const struct tool_io *io, const Vx__GroupInfo *group, const Vx__Plex *plex,
 		      uint64_t offset_sectors, uint64_t end_sectors)
 {
-	uint8_t *chunk = aligned_alloc(VX_BLOCK, CHUNK_SECTORS * VX_SECTOR);
+	uint8_t *chunk = block_alloc(CHUNK_SECTORS * VX_SECTOR);
 	struct plex_reader reader;
 	int exit_code = 0;
 
-	if (chunk == NULL) {
-		abort();
-	}
 	plex_reader_open(&reader, group);
 	for (uint64_t at = offset_sectors; at < end_sectors && exit_code == 0;
 	     at += CHUNK_SECTORS) {

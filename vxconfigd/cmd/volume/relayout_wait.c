@@ -2,7 +2,6 @@
 /* A utility asks for a relayout, and waits for its end. */
 #include "vxconfigd/cmd/volume/relayout_wait.h"
 
-#include "base/proto.h"
 #include "vxconfigd/api/request.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/requests.h"

@@ -2,8 +2,8 @@
 /* Resizes a volume together with its file system. The int results are exit codes. */
 #include "vxconfigd/cmd/volume/resize.h"
 
-#include <errno.h>
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
 #include <unistd.h>
@@ -15,7 +15,6 @@
 #include "base/proto.h"
 #include "base/size.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/print/json.h"
@@ -91,7 +90,7 @@ static int volume_resize(const struct resize *resize, bool dry_run, Vx__Reply **
 
 	snprintf(length, sizeof(length), "%" PRIu64, resize->sectors);
 	request.n_operand = resize->typed->n_operand;
-	request.operand = heap_zero(request.n_operand, sizeof(*request.operand));
+	request.operand = record_alloc(request.n_operand, sizeof(*request.operand));
 	memcpy(request.operand, resize->typed->operand, request.n_operand * sizeof(char *));
 	request.operand[1] = length;
 	request.cuts_no_data = is_shrink(resize);

@@ -2,11 +2,13 @@
 /* vxvol startall: all in one change; else what can be started, in several. stopall is split only for its size. */
 #include "vxconfigd/cmd/volume/start_all.h"
 
+#include <stdlib.h>
+
 #include "base/errors.h"
 #include "base/id.h"
 #include "base/limits.h"
+#include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 
 struct start_all {
 	const struct tool_io *io;
@@ -107,9 +109,7 @@ static void start_all_some(struct start_all *all, char **name, size_t count)
 		all->ended = rc != 0;
 		all->exit_code = rc != 0 ? rc : all->exit_code;
 	}
-	if (reply != NULL) {
-		vx__reply__free_unpacked(reply, NULL);
-	}
+	proto_free(reply);
 }
 
 /* Those of the group that are not started, or not stopped. */
@@ -128,7 +128,7 @@ static void start_all_apart(struct start_all *all)
 		start_all_tell(all, reply);
 	} else {
 		config = reply->group[0]->config;
-		name = heap_zero(config->n_vol, sizeof(*name));
+		name = record_alloc(config->n_vol, sizeof(*name));
 		for (size_t i = 0; i < config->n_vol; i++) {
 			if (config->vol[i]->kstate != (all->stop ? VX__KSTATE__KS_DISABLED : VX__KSTATE__KS_ENABLED) &&
 			    config->vol[i]->upper_rid == 0) {
@@ -138,9 +138,7 @@ static void start_all_apart(struct start_all *all)
 		start_all_some(all, name, count);
 		free(name);
 	}
-	if (reply != NULL) {
-		vx__reply__free_unpacked(reply, NULL);
-	}
+	proto_free(reply);
 }
 
 int start_all(const struct tool_io *io, const struct command *command)
@@ -158,8 +156,6 @@ int start_all(const struct tool_io *io, const struct command *command)
 	} else {
 		start_all_tell(&all, reply);
 	}
-	if (reply != NULL) {
-		vx__reply__free_unpacked(reply, NULL);
-	}
+	proto_free(reply);
 	return all.exit_code;
 }

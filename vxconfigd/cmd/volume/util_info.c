@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxinfo: which volumes are started or could be. */
+#include <stdlib.h>
 #include <string.h>
 
+#include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/undecided.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/print/json.h"
 #include "vxconfigd/cmd/print/print_group.h"
 #include "vxconfigd/cmd/volume/print_info.h"
@@ -83,7 +84,7 @@ static void vxinfo_warn(const Vx__GroupInfo *group, const Vx__Request *request, 
 static int vxinfo_show(const struct command *command, const Vx__Reply *reply, FILE *out, FILE *err)
 {
 	const Vx__Request *request = command_request(command);
-	bool *found = heap_zero(request->n_operand, sizeof(*found));
+	bool *found = record_alloc(request->n_operand, sizeof(*found));
 	bool json = command_has(command, "json"), redundancy = command_has(command, "redundancy");
 	struct json_object *root = json ? json_object_new_object() : NULL;
 	struct json_object *volumes = json ? json_list(root, "volumes") : NULL;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxmend: the administrator says what the cluster cannot know. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/limits.h"
 #include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/print/listing.h"
@@ -58,7 +58,7 @@ static int clear_check_names(const struct command *command, const Vx__Config *co
 {
 	const Vx__Request *request = command_request(command);
 	struct listing_choice choice = { .name = request->operand + 1, .name_count = request->n_operand - 1 };
-	bool *found = heap_zero(request->n_operand, sizeof(*found));
+	bool *found = record_alloc(request->n_operand, sizeof(*found));
 	struct listing list;
 
 	choice.classes = (command_has(command, "volumes") ? LISTING_BIT(LISTING_VOL) : 0) |

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxmirror: add a mirror to each unmirrored volume of a disk, or of a disk group. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/model/plex.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/cli/requests.h"
 #include "vxconfigd/cmd/cli/utilities.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
@@ -71,7 +71,7 @@ static int volume_mirror(const struct tool_io *io, const struct command *command
 
 	request.tool = "vxassist";
 	request.n_operand = 1 + typed->n_operand - first_new;
-	request.operand = heap_zero(request.n_operand, sizeof(*request.operand));
+	request.operand = record_alloc(request.n_operand, sizeof(*request.operand));
 	request.operand[0] = volume;
 	for (size_t i = 1; i < request.n_operand; i++) {
 		request.operand[i] = typed->operand[first_new + i - 1];

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* vxrecover: make mirrors equal again and start volumes after a failure. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/id.h"
 #include "base/proto.h"
 #include "vxconfigd/cmd/cli/complain.h"
 #include "vxconfigd/cmd/cli/default_group.h"
-#include "vxconfigd/cmd/cli/heap.h"
 #include "vxconfigd/cmd/operation/copy_wait.h"
 #include "vxconfigd/cmd/operation/operation.h"
 #include "vxconfigd/cmd/cli/utilities.h"
@@ -53,7 +53,7 @@ static int recover_group(const struct tool_io *io, const Vx__Request *typed,
 	int exit_code = 0;
 
 	request.group = config->dg->name;
-	request.operand = (char **)heap_zero(typed->n_operand, sizeof(*request.operand));
+	request.operand = (char **)record_alloc(typed->n_operand, sizeof(*request.operand));
 	request.n_operand = 0;
 	for (size_t i = 0; i < typed->n_operand; i++) {
 		if (config_vol(config, typed->operand[i]) != NULL || config_dm(config, typed->operand[i]) != NULL) {
@@ -82,7 +82,7 @@ static int recover_all(const struct tool_io *io, const struct command *command, 
 		return exit_code;
 	}
 
-	bool *found = heap_zero(request->n_operand, sizeof(*found));
+	bool *found = record_alloc(request->n_operand, sizeof(*found));
 
 	for (size_t i = 0; i < reply->n_group; i++) {
 		int one = recover_group(io, request, reply->group[i]->config, waits, found);

@@ -123,9 +123,7 @@ static int verify_wait_fixed(const struct tool_io *io, const Vx__Request *reques
 				}
 			}
 		}
-		if (reply != NULL) {
-			vx__reply__free_unpacked(reply, NULL);
-		}
+		proto_free(reply);
 		if (exit_code != 0) {
 			return exit_code;
 		}
@@ -356,9 +354,7 @@ int verify_request(const struct tool_io *io, const struct command *command, cons
 			exit_code = plex_versions_ask(io, request, verified);
 		}
 	}
-	if (reply != NULL) {
-		vx__reply__free_unpacked(reply, NULL);
-	}
+	proto_free(reply);
 	return exit_code;
 }
 
@@ -384,8 +380,6 @@ static int verify_subvolumes(const struct tool_io *io, const struct command *com
 			exit_code = exit_code != 0 ? exit_code : code;
 		}
 	}
-	if (reply != NULL) {
-		vx__reply__free_unpacked(reply, NULL);
-	}
+	proto_free(reply);
 	return exit_code;
 }

@@ -4,7 +4,6 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "base/fnv.h"
 #include "base/proto.h"
@@ -57,24 +56,6 @@ static uint32_t clone_minor_base(const Vx__Config *config, const struct clone_id
 	}
 }
 
-/* Makes a random UUID of version 4. The index tells the volumes of one group apart. */
-static void clone_guid(Vx__Vol *vol, const uint8_t *random, size_t index)
-{
-	uint8_t id[ID_BYTES];
-	char hex[ID_TEXT];
-	char guid[ID_TEXT + 8];
-
-	memcpy(id, random, sizeof(id));
-	id[0] ^= (uint8_t)index;
-	id[1] ^= (uint8_t)(index >> 8);
-	id[6] = (uint8_t)((id[6] & 0x0f) | 0x40);
-	id[8] = (uint8_t)((id[8] & 0x3f) | 0x80);
-	id_text(id, sizeof(id), hex);
-	snprintf(guid, sizeof(guid), "{%.8s-%.4s-%.4s-%.4s-%.12s}", hex, hex + 8, hex + 12,
-		 hex + 16, hex + 20);
-	proto_string_set(&vol->guid, guid);
-}
-
 void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 {
 	Vx__Dg *dg = config->dg;
@@ -99,7 +80,10 @@ void clone_rename(Vx__Config *config, const struct clone_identity *identity)
 	}
 	for (size_t i = 0; i < config->n_vol; i++) {
 		config->vol[i]->minor = dg->minor_base + (uint32_t)i;
-		clone_guid(config->vol[i], identity->random, i);
+		char guid[ID_GUID_SIZE];
+
+		id_guid(identity->random, i, guid);
+		proto_string_set(&config->vol[i]->guid, guid);
 		separation_forget(config->vol[i]);
 		sharing_begin(dg, config->vol[i]);
 		proto_free(config->vol[i]->log_identity);

@@ -2,8 +2,6 @@
 /* What a configuration says about the exported disks that are missing. */
 #include "vxconfigd/metadata/group/missing_hosts.h"
 
-#include <string.h>
-
 #include "base/model/plex.h"
 #include "base/model/volume.h"
 #include "base/text.h"

@@ -12,6 +12,7 @@
 #include "vxconfigd/metadata/group/separation.h"
 #include "vxconfigd/metadata/placement/hosts.h"
 #include "vxconfigd/metadata/record/record.h"
+#include "vxconfigd/metadata/record/touched.h"
 #include "vxconfigd/metadata/snapshot/instant.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/resume.h"
@@ -177,13 +178,6 @@ struct numbering {
 	uint64_t first; /* the new id of old[0] */
 };
 
-static int id_compare(const void *left, const void *right)
-{
-	uint64_t a = *(const uint64_t *)left, b = *(const uint64_t *)right;
-
-	return (a > b) - (a < b);
-}
-
 static struct numbering numbering_create(const Vx__Config *staged, uint64_t first)
 {
 	size_t room = record_count(staged) + staged->n_plex;
@@ -201,15 +195,15 @@ static struct numbering numbering_create(const Vx__Config *staged, uint64_t firs
 			numbering.old[numbering.count++] = plex->attach;
 		}
 	}
-	qsort(numbering.old, numbering.count, sizeof(uint64_t), id_compare);
+	qsort(numbering.old, numbering.count, sizeof(uint64_t), touched_compare_rids);
 	return numbering;
 }
 
 /* An id that no staged record has becomes 0. */
 static void renumber(const struct numbering *numbering, uint64_t *id)
 {
-	const uint64_t *found =
-		bsearch(id, numbering->old, numbering->count, sizeof(uint64_t), id_compare);
+	const uint64_t *found = bsearch(id, numbering->old, numbering->count, sizeof(uint64_t),
+					touched_compare_rids);
 
 	*id = found != NULL ? numbering->first + (uint64_t)(found - numbering->old) : 0;
 }

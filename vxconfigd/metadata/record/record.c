@@ -58,7 +58,6 @@ void config_outcome_add(Vx__Config *config, const uint8_t *txid, bool committed,
 			const Vx__Author *author)
 {
 	Vx__Outcome *outcome = record_alloc(1, sizeof(*outcome));
-	Vx__Outcome **list;
 
 	for (size_t i = config->n_outcome; i > 0; i--) {
 		const Vx__Outcome *old = config->outcome[i - 1];
@@ -78,12 +77,7 @@ void config_outcome_add(Vx__Config *config, const uint8_t *txid, bool committed,
 	outcome->seq = config->seq;
 	outcome->committed = committed;
 	outcome->author = author != NULL ? proto_clone(author) : NULL;
-	list = realloc(config->outcome, (config->n_outcome + 1) * sizeof(*list));
-	if (list == NULL) {
-		abort();
-	}
-	list[config->n_outcome++] = outcome;
-	config->outcome = list;
+	PROTO_ADD(config->outcome, config->n_outcome, outcome);
 }
 
 static void *config_by_name(const Vx__Config *config, enum record_kind kind, const char *name)

@@ -103,4 +103,7 @@ bool record_name_valid(const char *name);
  */
 int record_size_parse(const char *text, uint64_t *out_sectors);
 
+/* Orders pointers to subdisks by their disks and offsets, for qsort(). */
+int subdisk_compare_on_disk(const void *a, const void *b);
+
 #endif

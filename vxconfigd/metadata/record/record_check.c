@@ -6,7 +6,6 @@
  * A rule that relates one volume to another must be known to revision_is_local() in revision.c.
  */
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -21,15 +20,7 @@
 #include "vxconfigd/metadata/record/record.h"
 #include "base/model/record_list.h"
 
-__attribute__((format(printf, 2, 3))) static int bad(char *out_reason, const char *format, ...)
-{
-	va_list args;
-
-	va_start(args, format);
-	vsnprintf(out_reason, VX_REASON_MAX, format, args);
-	va_end(args);
-	return -VX_E_INVAL;
-}
+#define bad(out_reason, ...) vx_fail(out_reason, -VX_E_INVAL, __VA_ARGS__)
 
 static bool text_is_set(const char *text)
 {
@@ -386,7 +377,7 @@ static int compare_in_plex(const void *a, const void *b)
 	return (left->plex_offset > right->plex_offset) - (left->plex_offset < right->plex_offset);
 }
 
-static int compare_on_disk(const void *a, const void *b)
+int subdisk_compare_on_disk(const void *a, const void *b)
 {
 	const Vx__Sd *left = *(const Vx__Sd *const *)a, *right = *(const Vx__Sd *const *)b;
 
@@ -537,7 +528,7 @@ static int check_subdisks(const Vx__Config *config, Vx__Sd **sd, char *out_reaso
 				   dm->name);
 		}
 	}
-	qsort(sd, config->n_sd, sizeof(Vx__Sd *), compare_on_disk);
+	qsort(sd, config->n_sd, sizeof(Vx__Sd *), subdisk_compare_on_disk);
 	for (size_t i = 1; i < config->n_sd; i++) {
 		if (sd[i]->dm_rid == sd[i - 1]->dm_rid &&
 		    sd[i]->disk_offset < sd[i - 1]->disk_offset + sd[i - 1]->len) {

@@ -105,8 +105,7 @@ struct record_head *put_record(const Vx__Record *put, enum record_kind *out_kind
 static int config_put_group(Vx__Config *config, const Vx__Dg *dg, char *out_reason)
 {
 	if (dg == NULL || config->dg == NULL || strcmp(dg->dgid, config->dg->dgid) != 0) {
-		snprintf(out_reason, VX_REASON_MAX, "the change is for another disk group");
-		return -VX_E_INVAL;
+		return vx_fail(out_reason, -VX_E_INVAL, "the change is for another disk group");
 	}
 	vx__dg__free_unpacked(config->dg, NULL);
 	config->dg = proto_clone(dg);
@@ -125,8 +124,7 @@ static int config_put(Vx__Config *config, const Vx__Record *put, char *out_reaso
 	}
 	record = put_record(put, &kind);
 	if (record == NULL) {
-		snprintf(out_reason, VX_REASON_MAX, "the change has a record of an unknown kind");
-		return -VX_E_INVAL;
+		return vx_fail(out_reason, -VX_E_INVAL, "the change has a record of an unknown kind");
 	}
 	list = record_list(config, kind);
 	index = record_list_find(list, record->rid);
@@ -144,10 +142,9 @@ int config_replay(Vx__Config *config, const Vx__Delta *delta, char *out_reason)
 {
 	for (size_t i = 0; i < delta->n_del_rid; i++) {
 		if (!config_remove(config, delta->del_rid[i])) {
-			snprintf(out_reason, VX_REASON_MAX,
+			return vx_fail(out_reason, -VX_E_INVAL,
 				 "the change removes record %" PRIu64 ", which does not exist",
 				 delta->del_rid[i]);
-			return -VX_E_INVAL;
 		}
 	}
 	for (size_t i = 0; i < delta->n_put; i++) {
@@ -162,8 +159,7 @@ int config_replay(Vx__Config *config, const Vx__Delta *delta, char *out_reason)
 		config->staged = delta->staged != NULL ? proto_clone(delta->staged) : NULL;
 	}
 	if (delta->next_rid != 0 && delta->next_rid < config->next_rid) {
-		snprintf(out_reason, VX_REASON_MAX, "the change would use record ids again");
-		return -VX_E_INVAL;
+		return vx_fail(out_reason, -VX_E_INVAL, "the change would use record ids again");
 	}
 	config->next_rid = delta->next_rid != 0 ? delta->next_rid : config->next_rid;
 	return 0;
@@ -192,15 +188,9 @@ bool delta_is_empty(const Vx__Delta *delta)
 
 static Vx__Record *delta_put_add(Vx__Delta *delta)
 {
-	Vx__Record *put = record_alloc(1, sizeof(*put));
-	Vx__Record **list = realloc(delta->put, (delta->n_put + 1) * sizeof(*list));
+	Vx__Record *put = PROTO_NEW(vx__record, Vx__Record);
 
-	if (list == NULL) {
-		abort();
-	}
-	vx__record__init(put);
-	list[delta->n_put++] = put;
-	delta->put = list;
+	PROTO_ADD(delta->put, delta->n_put, put);
 	return put;
 }
 
@@ -219,17 +209,6 @@ static void delta_put_record(Vx__Delta *delta, enum record_kind kind,
 	put->dm = proto_clone(record); /* the union's pointers share one place */
 }
 
-static void delta_del_add(Vx__Delta *delta, uint64_t rid)
-{
-	uint64_t *list = realloc(delta->del_rid, (delta->n_del_rid + 1) * sizeof(*list));
-
-	if (list == NULL) {
-		abort();
-	}
-	list[delta->n_del_rid++] = rid;
-	delta->del_rid = list;
-}
-
 /* Both lists are in order of rid: one walk through both. */
 static void config_diff_list(const Vx__Config *before, const Vx__Config *after,
 			     enum record_kind kind, Vx__Delta *delta)
@@ -242,7 +221,7 @@ static void config_diff_list(const Vx__Config *before, const Vx__Config *after,
 		const struct record_head *b = j < *new.count ? (*new.item)[j] : NULL;
 
 		if (b == NULL || (a != NULL && a->rid < b->rid)) {
-			delta_del_add(delta, a->rid);
+			PROTO_ADD(delta->del_rid, delta->n_del_rid, a->rid);
 			i++;
 		} else if (a == NULL || b->rid < a->rid) {
 			delta_put_record(delta, kind, &b->base);
@@ -259,9 +238,8 @@ static void config_diff_list(const Vx__Config *before, const Vx__Config *after,
 
 Vx__Delta *config_diff(const Vx__Config *before, const Vx__Config *after)
 {
-	Vx__Delta *delta = record_alloc(1, sizeof(*delta));
+	Vx__Delta *delta = PROTO_NEW(vx__delta, Vx__Delta);
 
-	vx__delta__init(delta);
 	assert(strcmp(before->dg->dgid, after->dg->dgid) == 0);
 	if (!proto_equal(&before->dg->base, &after->dg->base)) {
 		Vx__Record *put = delta_put_add(delta);

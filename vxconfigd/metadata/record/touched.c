@@ -5,6 +5,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "base/array.h"
 #include "base/limits.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/freed.h"
@@ -14,12 +15,7 @@
 
 bool touched_has(const struct touched *touched, uint64_t vol_rid)
 {
-	for (size_t i = 0; i < touched->count; i++) {
-		if (touched->vol_rid[i] == vol_rid) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(touched->vol_rid, touched->count, vol_rid);
 }
 
 void touched_volume(struct touched *touched, uint64_t vol_rid)
@@ -205,7 +201,7 @@ void touched_pick_indexed(const struct touched *touched, const Vx__Config *confi
 	*out_part = part;
 }
 
-static int touched_compare_rids(const void *a, const void *b)
+int touched_compare_rids(const void *a, const void *b)
 {
 	uint64_t left = *(const uint64_t *)a, right = *(const uint64_t *)b;
 

@@ -49,4 +49,7 @@ void touched_volume(struct touched *touched, uint64_t vol_rid);
 void touched_add_relatives(struct touched *touched, const Vx__Config *config);
 void touched_free(Vx__Config *part);
 
+/* Orders record ids, for qsort(). */
+int touched_compare_rids(const void *a, const void *b);
+
 #endif

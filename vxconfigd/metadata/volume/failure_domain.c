@@ -3,7 +3,6 @@
 #include "vxconfigd/metadata/volume/failure_domain.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/mutant.h"
 #include "vxconfigd/metadata/record/disk_tags.h"

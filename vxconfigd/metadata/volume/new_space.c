@@ -4,6 +4,7 @@
 
 #include <sys/param.h>
 
+#include "base/model/backup_tags.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
@@ -61,14 +62,17 @@ void new_space_doubt(const Vx__Config *config, Vx__Vol *vol, uint64_t first)
 	}
 }
 
-bool new_space_is_undecided(const Vx__Config *config, const Vx__Vol *vol)
+enum volume_lack volume_lacks(const Vx__Config *config, const Vx__Vol *vol)
 {
+	enum volume_lack lacks =
+		(volume_awaits_image(vol) ? LACKS_IMAGE : 0) | (vol->zeroing != 0 ? LACKS_ALL : 0);
+
 	for_each_part (part, config, vol) {
-		if (part->undecided_len != 0) {
-			return true;
-		}
+		lacks |= (volume_awaits_pass(config, part) ? LACKS_PASS : 0) |
+			 (part->blank != 0 ? LACKS_FIRST_SYNC : 0) |
+			 (part->undecided_len != 0 ? LACKS_DECISION : 0);
 	}
-	return false;
+	return lacks;
 }
 
 void new_space_stop_undecided(Vx__Config *config)

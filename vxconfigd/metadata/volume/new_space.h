@@ -19,8 +19,17 @@ bool new_space_needs_log(const Vx__Config *config, const Vx__Plex *plex);
 void new_space_doubt(const Vx__Config *config, Vx__Vol *vol, uint64_t first);
 /* Does that for all space that still awaits its zeroes. */
 void new_space_distrust(Vx__Config *config);
-/* Returns true if the volume or one of its subvolumes has undecided space. */
-bool new_space_is_undecided(const Vx__Config *config, const Vx__Vol *vol);
 void new_space_stop_undecided(Vx__Config *config);
+
+enum volume_lack : unsigned int {
+	LACKS_IMAGE = 1,      /* V203: the rest of a backup */
+	LACKS_ALL = 2,	      /* V91: the zeroes of init=zero */
+	LACKS_PASS = 4,	      /* V240: the zeroes of a range */
+	LACKS_FIRST_SYNC = 8, /* V116: those of the blank space */
+	LACKS_DECISION = 16,  /* V244 */
+};
+
+/* Returns what the plexes of the volume and of its subvolumes do not hold yet, or 0. */
+enum volume_lack volume_lacks(const Vx__Config *config, const Vx__Vol *vol);
 
 #endif

@@ -4,7 +4,6 @@
 
 #include "base/format/cow_size.h"
 #include "vxconfigd/api/failing_reason.h"
-#include "vxconfigd/metadata/record/record.h"
 
 bool volume_is_plexless(const Vx__Config *config, const Vx__Vol *vol)
 {

@@ -9,7 +9,6 @@
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "base/text.h"
-#include "vxconfigd/metadata/record/record.h"
 
 /* Snapshot mirrors, temporary plexes and mirrors that are being added do not count. */
 static bool plex_adds_redundancy(const Vx__Plex *plex)

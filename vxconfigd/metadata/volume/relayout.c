@@ -5,7 +5,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "base/limits.h"
 #include "base/model/new_space.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"

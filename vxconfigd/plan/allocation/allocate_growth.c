@@ -8,7 +8,6 @@
 
 #include "base/errors.h"
 #include "base/mutant.h"
-#include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/move_select.h"
 
 /*

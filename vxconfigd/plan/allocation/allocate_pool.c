@@ -5,6 +5,8 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "base/array.h"
+#include "base/proto.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 
@@ -17,16 +19,6 @@ uint64_t allocate_align_up(uint64_t sectors)
 static uint64_t align_down(uint64_t sectors)
 {
 	return sectors - sectors % ALLOCATE_ALIGN_SECTORS;
-}
-
-static int compare_on_disk(const void *a, const void *b)
-{
-	const Vx__Sd *left = *(const Vx__Sd *const *)a, *right = *(const Vx__Sd *const *)b;
-
-	if (left->dm_rid != right->dm_rid) {
-		return left->dm_rid < right->dm_rid ? -1 : 1;
-	}
-	return (left->disk_offset > right->disk_offset) - (left->disk_offset < right->disk_offset);
 }
 
 static void extent_add(struct allocate_extent *list, size_t *count, const Vx__Dm *dm, uint64_t from,
@@ -49,7 +41,7 @@ struct allocate_extent *allocate_free_extents(const Vx__Config *config, size_t *
 	for (size_t i = 0; i < config->n_sd; i++) {
 		sd[i] = config->sd[i];
 	}
-	qsort(sd, config->n_sd, sizeof(Vx__Sd *), compare_on_disk);
+	qsort(sd, config->n_sd, sizeof(Vx__Sd *), subdisk_compare_on_disk);
 	for_each_disk (dm, config) {
 		uint64_t from = 0;
 
@@ -76,12 +68,7 @@ bool want_is_across(const struct allocate_want *want)
 
 static bool rids_have(const uint64_t *rid, size_t count, const Vx__Dm *dm)
 {
-	for (size_t i = 0; i < count; i++) {
-		if (rid[i] == dm->rid) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(rid, count, dm->rid);
 }
 
 bool want_allows(const struct allocate_want *want, const Vx__Dm *dm)
@@ -269,14 +256,7 @@ static int compare_extent(const void *a, const void *b)
 
 void column_add(struct allocate_column *column, struct allocate_extent part)
 {
-	struct allocate_extent *list =
-		reallocarray(column->extent, column->extent_count + 1, sizeof(*column->extent));
-
-	if (list == NULL) {
-		abort();
-	}
-	list[column->extent_count++] = part;
-	column->extent = list;
+	PROTO_ADD(column->extent, column->extent_count, part);
 }
 
 uint64_t plex_take(struct allocate_plex *plex, size_t index, struct pool_disk *disk, uint64_t len)

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Explains why there is no room. */
-#include "base/model/volume.h"
 #include "vxconfigd/plan/allocation/allocate_pool.h"
 
 #include <stdio.h>

@@ -2,7 +2,6 @@
 /* Finds another place for one subdisk. */
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/array.h"
 #include "base/mutant.h"
 #include "vxconfigd/metadata/placement/sites.h"
 #include "vxconfigd/metadata/record/disk_tags.h"
@@ -17,12 +18,7 @@ struct disk_set {
 
 static bool set_has(const struct disk_set *set, uint64_t rid)
 {
-	for (size_t i = 0; i < set->count; i++) {
-		if (set->rid[i] == rid) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(set->rid, set->count, rid);
 }
 
 static void set_add(struct disk_set *set, uint64_t rid)

@@ -9,7 +9,6 @@
 #include "base/size.h"
 #include "vxconfigd/format/disk_label.h"
 #include "vxconfigd/plan/disk/plan_disk.h"
-#include "vxconfigd/plan/disk/plan_replace.h"
 
 /*
  * Without length=, the size is the larger of what the master and the administrator's node report.

@@ -7,7 +7,6 @@
 #include "vxconfigd/api/failing_reason.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/metadata/volume/unreadable.h"
-#include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/work/plan_end.h"
 #include "vxconfigd/plan/work/plan_work.h"
 

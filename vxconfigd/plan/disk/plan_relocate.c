@@ -16,7 +16,6 @@
 #include "vxconfigd/metadata/volume/moves.h"
 #include "vxconfigd/plan/allocation/allocate_subdisk.h"
 #include "vxconfigd/plan/allocation/plan_layout.h"
-#include "vxconfigd/plan/volume/plan_plex.h"
 #include "vxconfigd/plan/work/plan_end.h"
 #include "vxconfigd/plan/work/plan_sector.h"
 

@@ -30,10 +30,9 @@ unsigned int plan_group_minor_base(const struct plan_env *env)
 static void group_fill(struct plan_work *work, const char *name, unsigned int minor_base)
 {
 	const struct plan_env *env = work->env;
-	Vx__Dg *dg = record_alloc(1, sizeof(*dg));
+	Vx__Dg *dg = PROTO_NEW(vx__dg, Vx__Dg);
 	char dgid[DISK_ID_SIZE];
 
-	vx__dg__init(dg);
 	work->after->dg = dg;
 	work->after->next_rid = 1;
 	plan_group_id(env, dgid);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/group/separation.h"
@@ -32,25 +33,15 @@ struct step_work {
 	const Vx__DiskInfo *disk_list[2 * VX_DISKS_MAX];
 };
 
-static bool is_listed(char *const *list, size_t count, const char *diskid)
-{
-	for (size_t i = 0; i < count; i++) {
-		if (strcmp(list[i], diskid) == 0) {
-			return true;
-		}
-	}
-	return false;
-}
-
 static bool disk_is_missing(const Vx__GroupMoveStep *step, const char *diskid)
 {
-	return is_listed(step->missing, step->n_missing, diskid);
+	return texts_have(step->missing, step->n_missing, diskid);
 }
 
 static bool disk_moves(const Vx__GroupMove *move, const char *diskid)
 {
-	return is_listed(move->disk, move->n_disk, diskid) ||
-	       is_listed(move->removed, move->n_removed, diskid);
+	return texts_have(move->disk, move->n_disk, diskid) ||
+	       texts_have(move->removed, move->n_removed, diskid);
 }
 
 /* Lists the accessible disks of config for the planners. The list borrows their ids. */

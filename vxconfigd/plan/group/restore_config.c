@@ -3,11 +3,9 @@
 #include "vxconfigd/plan/group/restore_config.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/errors.h"
-#include "base/limits.h"
 #include "base/mutant.h"
 #include "vxconfigd/describe/description.h"
 #include "vxconfigd/describe/description_index.h"
@@ -39,9 +37,9 @@ static int item_add(Vx__Config *config, const struct description_index *index,
 	void *record;
 
 	if (item->existing || (item->owner[0] != '\0' && owner_rid == 0)) {
-		snprintf(out_reason, VX_REASON_MAX, "line %u: the backup lacks the record of %.64s",
-			 item->line, item->existing ? described_name(item) : item->owner);
-		return -VX_E_INVAL;
+		return vx_fail(out_reason, -VX_E_INVAL,
+			       "line %u: the backup lacks the record of %.64s", item->line,
+			       item->existing ? described_name(item) : item->owner);
 	}
 	record = proto_clone(put_record(item->record, &kind));
 	if (kind == RECORD_VOL) {
@@ -67,17 +65,16 @@ static int backup_check_whole(const Vx__Description *backup, char *out_reason)
 {
 	if (!description_is_well_formed(backup) || description_group(backup) == NULL ||
 	    backup->records == 0 || backup->epoch == 0) {
-		snprintf(out_reason, VX_REASON_MAX,
-			 "the file is no backup of a whole disk group (vxmake -d reads the output "
-			 "of vxprint -m)");
-		return -VX_E_INVAL;
+		return vx_fail(
+			out_reason, -VX_E_INVAL,
+			"the file is no backup of a whole disk group (vxmake -d reads the output "
+			"of vxprint -m)");
 	}
 	if (backup->records != backup->n_item) {
-		snprintf(out_reason, VX_REASON_MAX,
-			 "the backup is damaged: it was written with %" PRIu64
-			 " records, and has %zu",
-			 backup->records, backup->n_item);
-		return -VX_E_INVAL;
+		return vx_fail(out_reason, -VX_E_INVAL,
+			       "the backup is damaged: it was written with %" PRIu64
+			       " records, and has %zu",
+			       backup->records, backup->n_item);
 	}
 	return 0;
 }

@@ -4,10 +4,8 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/plan/snapshot/plan_link.h"
 #include "vxconfigd/plan/volume/plan_stopped.h"
-#include "vxconfigd/plan/volume/plan_volume.h"
 #include "vxconfigd/plan/volume/plan_zero.h"
 
 #define HIGHWATER_PERCENT 90

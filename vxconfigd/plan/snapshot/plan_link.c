@@ -13,7 +13,6 @@
 #include "vxconfigd/metadata/snapshot/maps.h"
 #include "vxconfigd/metadata/snapshot/snapshot.h"
 #include "vxconfigd/metadata/volume/plex_state.h"
-#include "vxconfigd/plan/volume/plan_volume.h"
 
 /* ---- the beginning and the end ---- */
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Planning for what an origin needs before a snapshot: a log, and snapshot mirrors. */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -115,8 +114,8 @@ static int logs_place(struct plan_work *work, Vx__Vol *vol, const struct placeme
 		return error;
 	}
 	if (room < min) {
-		snprintf(out_reason, VX_REASON_MAX, "the volume has %d plexes", VX_PLEXES_MAX);
-		return -VX_E_NOSPACE;
+		return vx_fail(out_reason, -VX_E_NOSPACE, "the volume has %d plexes",
+			       VX_PLEXES_MAX);
 	}
 	layout.log_max = max < room ? max : (unsigned int)room;
 	if (plan_layout_place(work->after, &layout, vol->len, &allocation, out_reason) != 0) {

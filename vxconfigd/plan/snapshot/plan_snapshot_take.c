@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/proto.h"
 #include "base/text.h"
 #include "vxconfigd/metadata/snapshot/maps.h"
@@ -40,12 +41,7 @@ struct chosen {
 
 static bool chosen_has(const struct chosen *chosen, const Vx__Plex *plex)
 {
-	for (size_t i = 0; i < chosen->count; i++) {
-		if (chosen->plex[i] == plex) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(chosen->plex, chosen->count, plex);
 }
 
 static int plex_check_ready(struct plan_work *work, const Vx__Vol *origin, const Vx__Plex *plex)

@@ -18,6 +18,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/array.h"
 #include "base/format/drl_size.h"
 #include "base/format/cow_size.h"
 #include "base/format/map_size.h"
@@ -219,12 +220,7 @@ static bool logs_add(struct plan_work *work, Vx__Vol *vol, const struct layout *
 
 static bool layout_has_disk(const struct layout *layout, const Vx__Dm *dm)
 {
-	for (size_t i = 0; i < layout->disk_count; i++) {
-		if (layout->disk[i] == dm->rid) {
-			return true;
-		}
-	}
-	return false;
+	return ARRAY_HAS(layout->disk, layout->disk_count, dm->rid);
 }
 
 /* Sets a flag for each disk of the configuration that holds a plex of the volume with that role. */

@@ -147,7 +147,7 @@ int plan_build_init(struct plan_work *work)
 	if (error != 0) {
 		return error;
 	}
-	if (!clean && new_space_is_undecided(work->after, vol)) {
+	if (!clean && (volume_lacks(work->after, vol) & LACKS_DECISION) != 0) {
 		return init_accept(work, vol);
 	}
 	if (!volume_is_empty(vol) && (clean || volume_is_started(vol))) {

@@ -9,6 +9,7 @@
 #include "base/errors.h"
 #include "base/format/cow_size.h"
 #include "base/format/drl_size.h"
+#include "base/id.h"
 #include "vxconfigd/describe/attribute.h"
 #include "vxconfigd/describe/description.h"
 #include "vxconfigd/describe/description_index.h"
@@ -73,9 +74,9 @@ static void volume_identify(struct build *build, const Vx__Described *item, Vx__
 	uint32_t base = build->config->dg->minor_base;
 
 	if (vol->guid[0] == '\0' || volume_has_twin(build->config, vol, true)) {
-		char guid[VOLUME_GUID_SIZE];
+		char guid[ID_GUID_SIZE];
 
-		volume_guid(build->work->env->random, build->config->n_vol, guid);
+		id_guid(build->work->env->random, build->config->n_vol, guid);
 		proto_string_set(&vol->guid, guid);
 	}
 	if (!item->has_minor || vol->minor < base || vol->minor - base > VX_VOLUMES_MAX ||
@@ -118,7 +119,7 @@ static const char *volume_fault(const Vx__Vol *vol)
 	if (vol->len % BUILD_ALIGN_SECTORS != 0) {
 		return "len is not a multiple of 8 sectors";
 	}
-	if (strlen(vol->guid) >= VOLUME_GUID_SIZE ||
+	if (strlen(vol->guid) >= ID_GUID_SIZE ||
 	    vol->guid[strspn(vol->guid, "{}-0123456789abcdefABCDEF")] != '\0') {
 		return "guid is not a GUID";
 	}

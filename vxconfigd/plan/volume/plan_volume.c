@@ -41,19 +41,6 @@ uint32_t volume_minor(const Vx__Config *config)
 	return base + number;
 }
 
-void volume_guid(const uint8_t *random, size_t serial, char *out)
-{
-	uint8_t id[ID_BYTES];
-	char hex[ID_TEXT];
-
-	memcpy(id, random, sizeof(id));
-	id[0] ^= (uint8_t)serial;
-	id[6] = (uint8_t)((id[6] & 0x0f) | 0x40);
-	id[8] = (uint8_t)((id[8] & 0x3f) | 0x80);
-	id_text(id, sizeof(id), hex);
-	sprintf(out, "{%.8s-%.4s-%.4s-%.4s-%.12s}", hex, hex + 8, hex + 12, hex + 16, hex + 20);
-}
-
 static void plex_set_first_state(Vx__Plex *plex, const struct layout *layout)
 {
 	bool started = layout->init != LAYOUT_INIT_NONE;
@@ -93,7 +80,7 @@ Vx__Vol *plan_volume_record(struct plan_work *work, const char *name)
 	char guid[64];
 	Vx__Vol *vol;
 
-	volume_guid(work->env->random, work->after->n_vol - work->before->n_vol, guid);
+	id_guid(work->env->random, work->after->n_vol - work->before->n_vol, guid);
 	vol = config_vol_add(work->after, name);
 	proto_string_set(&vol->guid, guid);
 	vol->minor = minor;

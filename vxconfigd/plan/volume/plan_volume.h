@@ -8,12 +8,8 @@
 
 #include "vxconfigd/plan/allocation/plan_layout.h"
 
-#define VOLUME_GUID_SIZE 64
-
 /* Returns the lowest minor number from the group's base on that no volume has. */
 uint32_t volume_minor(const Vx__Config *config);
-/* Makes a random UUID in braces. The serial number tells those of one plan apart. */
-void volume_guid(const uint8_t *random, size_t serial, char *out);
 
 /* Finds a free name for that column of a layered volume. out has VX_NAME_MAX + 1 bytes. */
 void subvolume_name(const Vx__Config *config, const char *upper, uint32_t column, char *out);

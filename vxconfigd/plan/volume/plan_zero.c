@@ -6,8 +6,6 @@
 
 #include "base/format/cow_size.h"
 #include "base/format/drl_size.h"
-#include "base/format/map_size.h"
-#include "base/model/backup_tags.h"
 #include "base/mutant.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/record/freed.h"
@@ -34,7 +32,7 @@ int plan_zero_begin(struct plan_work *work, Vx__Vol *vol)
 
 int plan_zero_check_decided(struct plan_work *work, const Vx__Vol *vol)
 {
-	return new_space_is_undecided(work->after, vol)
+	return (volume_lacks(work->after, vol) & LACKS_DECISION) != 0
 		       ? plan_say(work, NEW_SPACE_UNDECIDED, vol->name, plan_group_name(work),
 				  vol->name)
 		       : 0;
@@ -42,17 +40,17 @@ int plan_zero_check_decided(struct plan_work *work, const Vx__Vol *vol)
 
 int plan_zero_check_done(struct plan_work *work, const Vx__Vol *vol)
 {
-	if (volume_awaits_image(vol)) {
+	const enum volume_lack lacks = volume_lacks(work->after, vol);
+
+	if ((lacks & LACKS_IMAGE) != 0) {
 		return plan_say(work, VOLUME_AWAITS_IMAGE, vol->name);
 	}
-	for_each_part (part, work->after, vol) {
-		if (volume_awaits_pass(work->after, part)) {
-			return plan_say(work, NEW_SPACE_ZEROING, vol->name, plan_group_name(work),
-					vol->name);
-		}
+	if ((lacks & LACKS_PASS) != 0) {
+		return plan_say(work, NEW_SPACE_ZEROING, vol->name, plan_group_name(work),
+				vol->name);
 	}
-	return vol->zeroing == 0 ? plan_zero_check_decided(work, vol)
-				 : plan_say(work, VOLUME_ZEROING, vol->name);
+	return (lacks & LACKS_ALL) != 0 ? plan_say(work, VOLUME_ZEROING, vol->name)
+					: plan_zero_check_decided(work, vol);
 }
 
 static void zero_finish_upper(Vx__Config *config, uint64_t upper_rid)

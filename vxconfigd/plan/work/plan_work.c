@@ -369,12 +369,8 @@ void plan_free(struct plan *plan)
 	if (plan == NULL) {
 		return;
 	}
-	if (plan->config != NULL) {
-		vx__config__free_unpacked(plan->config, NULL);
-	}
-	if (plan->delta != NULL) {
-		vx__delta__free_unpacked(plan->delta, NULL);
-	}
+	proto_free(plan->config);
+	proto_free(plan->delta);
 	for (size_t i = 0; i < plan->need_disk_count; i++) {
 		free(plan->need_disk[i]);
 	}

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Searches in short arrays. Pure. */
+#ifndef VX_BASE_ARRAY_H
+#define VX_BASE_ARRAY_H
+
+#include <string.h>
+
+/* For numbers and pointers. It may evaluate its arguments several times. */
+#define ARRAY_HAS(array, count, value) \
+	({ \
+		size_t at_ = 0; \
+		while (at_ < (count) && (array)[at_] != (value)) { \
+			at_++; \
+		} \
+		at_ < (count); \
+	})
+
+static inline bool texts_have(char *const *list, size_t count, const char *text)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (strcmp(list[i], text) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+#endif

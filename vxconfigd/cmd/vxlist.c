@@ -1,5 +1,0 @@
-// SPDX-License-Identifier: GPL-2.0-or-later
-/* The program vxlist: util_absent.c with the standard streams. */
-#include "vxconfigd/cmd/cli/utilities.h"
-
-UTILITY_MAIN(vxlist)
