@@ -12,7 +12,9 @@
 #include "tests/lifesim/host.h"
 #include "tests/lifesim/local.h"
 #include "tests/lifesim/san.h"
+#include "tests/lifesim/services.h"
 #include "tests/lifesim/tally.h"
+#include "tests/lifesim/truth.h"
 #include "tests/lifesim/wrap.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/plan/plan_event.h"
@@ -47,14 +49,25 @@ static bool copy_may_fail(const Vx__Config *config, const Vx__Vol *vol)
 	       damage_takes_data(config, vol, faults_disks_lately(PATH_FAULTS));
 }
 
+/* The stories ask for more: at this moment, no host can write any mirror that takes the copies. */
+static bool copy_must_fail(const Vx__Config *config, const Vx__Vol *vol)
+{
+	const unsigned int disks = ~truth_disks_in_reach();
+
+	return damage_takes_plexes(config, vol, disks) || damage_takes_store(config, vol, disks);
+}
+
 static void check_failure(const struct model_volume *volume, const Vx__Link *link)
 {
 	const bool has_failed = link->fault == VX__LINK_FAULT__LINK_FAILED;
 	const bool was_hit = copy_may_fail(volume->records, volume->vol);
 
 	evaluates(INVALID, faults_lately(UINT32_MAX) && !was_hit);
-	if (has_failed && !exempts(SNAPSHOT_DISK, was_hit || !damage_spares_target(volume->records,
-										   volume->vol))) {
+	if (has_failed &&
+	    !exempts(SNAPSHOT_DISK,
+		     services_run()
+			     ? copy_must_fail(volume->records, volume->vol)
+			     : was_hit || !damage_spares_target(volume->records, volume->vol))) {
 		world_fail("INVALID snapshot %s is given up, although its store has a plex that no "
 			   "fault has hit",
 			   volume->vol->name);

@@ -88,13 +88,16 @@ bool failure_on_source_down(struct instant *instant, uint64_t volume, int error)
 
 static void probe_send(struct instant *instant, uint64_t offset, uint64_t length);
 
+/* V214: a disk may return, or all nodes may be blind. After this time an outage would be known. */
+static bool failure_is_young(const struct instant *instant)
+{
+	return clock_ms() - (instant->session.failing_ms ?: clock_ms()) < VX_OUTAGE_AFTER_MS;
+}
+
 /* V37 and V200: this node cannot write the volume, but another one reaches its disks. */
 static bool volume_is_out_of_reach(const struct instant *instant, uint64_t rid)
 {
 	const struct iod_group *group = iod_group(instant->iod, instant->dgid);
-	/* V214: all nodes may be blind, so that counts only until an outage would be known. */
-	const bool is_young =
-		clock_ms() - (instant->session.failing_ms ?: clock_ms()) < VX_OUTAGE_AFTER_MS;
 	bool is_refused = false, is_cut_off = false;
 
 	for (const struct volume *volume = group != NULL ? LIST_FIRST(&group->volumes) : NULL;
@@ -105,7 +108,7 @@ static bool volume_is_out_of_reach(const struct instant *instant, uint64_t rid)
 			continue;
 		}
 		is_refused |= clock_ms() < volume->fails_writes_ms ||
-			      (clock_ms() < volume->blind_ms && is_young);
+			      (clock_ms() < volume->blind_ms && failure_is_young(instant));
 		for (uint32_t i = 0; i < conf->disks; i++) {
 			is_cut_off |=
 				conf->disk[i]->remote != NULL && conf->disk[i]->remote->is_cut_off;
@@ -114,16 +117,20 @@ static bool volume_is_out_of_reach(const struct instant *instant, uint64_t rid)
 	return (is_refused && !LIFE_MUTANT(V136_LOCAL)) || (is_cut_off && !LIFE_MUTANT(V214_LINK));
 }
 
-/* V214: returns true while the probed origin's snapshots wait for disks that some node reaches. */
-static bool links_await_disks(const struct instant *instant)
+/* V214: returns true while the probed origin's snapshots wait for their disks. */
+static bool links_await_disks(const struct instant *instant, bool origin_answers)
 {
+	/* A store that hangs or is full has had its wait. */
+	const bool may_return = origin_answers && failure_is_young(instant) &&
+				instant->session.tries < TRIES_OF_HANG && !LIFE_MUTANT(V214_RETURN);
 	bool waits = false;
 
 	for (size_t i = 0; i < instant->links.count; i++) {
 		const struct cow_link *link = &instant->links.link[i];
 
 		waits |= link_origin(link) == instant->probed.volume &&
-			 (volume_is_out_of_reach(instant, link->store->rid) ||
+			 ((may_return && clock_ms() >= store_of(link)->pool_full_until_ms) ||
+			  volume_is_out_of_reach(instant, link->store->rid) ||
 			  volume_is_out_of_reach(instant, link->volume));
 	}
 	return waits && clock_ms() - (instant->session.failing_ms ?: clock_ms()) <
@@ -153,7 +160,7 @@ static void probe_on_read(struct instant_io *io, int error)
 		error != 0 ? !instant->iod->lane[0]->is_cut_off || LIFE_MUTANT(V200_SNAPSHOT)
 			   : !instant_in_outage(instant) && !instant_awaits_space(instant);
 
-	instant->awaits_disks = links_await_disks(instant);
+	instant->awaits_disks = links_await_disks(instant, error == 0);
 
 	bool gives_up = instant->session.tries + 1 >= tries && can_judge && !instant->awaits_disks;
 
