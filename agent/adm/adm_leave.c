@@ -203,8 +203,8 @@ static int hang_step(struct wait *wait, const Vx__AdmState *state, enum leave_ha
 static int unlogged_step(struct wait *wait, struct question *question)
 {
 	const bool waits = wait->has_unlogged_mirrors && !wait_is_long(wait) &&
-			   !wait_is_late(wait) && permit_ask(question, wait->reasons) == 0 &&
-			   wait->reasons[0] != '\0';
+			   !wait_is_late(wait) &&
+			   (permit_ask(question, wait->reasons) != 0 || wait->reasons[0] != '\0');
 
 	return waits ? STEP_WAITS : STEP_MAY_LEAVE;
 }

@@ -66,7 +66,10 @@ bool leave_has_unlogged_mirrors(const Vx__IodReport *report)
 	for (size_t i = 0; i < report->n_vol; i++) {
 		const Vx__VolInfo *volume = report->vol[i];
 
-		if (!volume->is_private && volume->mirrors_up_to_date > 1 && volume->logs == 0) {
+		/* The master may be starting a stopped volume (T32). */
+		if (!volume->is_private &&
+		    (volume->kstate != VX__KSTATE__KS_ENABLED ||
+		     (volume->mirrors_up_to_date > 1 && volume->logs == 0))) {
 			return true;
 		}
 	}

@@ -121,8 +121,14 @@ bool host_has_last_log_for(const Vx__Config *config, const bool *is_missing, con
 		return false;
 	}
 
-	bool *is_gone = disks_gone_with(config, is_missing, host);
-	const bool has_last = plex_avoids(config, plex, is_gone) &&
+	bool *is_gone = disks_gone_with(config, is_missing, host), has_source = false;
+
+	for_each_plex_of (source, config, plex_volume(config, plex)) {
+		has_source |= !source->is_log && plex_serves_reads(source) &&
+			      plex_avoids(config, source, is_missing);
+	}
+
+	const bool has_last = has_source && plex_avoids(config, plex, is_gone) &&
 			      volume_has_log_without(config, plex->vol_rid, is_missing) &&
 			      !volume_has_log_without(config, plex->vol_rid, is_gone);
 

@@ -37,6 +37,8 @@ struct writes {
 	uint64_t vol_rid;
 	uint64_t last_us[REGIONS_MAX];
 	uint64_t ahead_us[REGIONS_MAX]; /* ... and when it may last have been marked ahead (V181) */
+	bool is_new[REGIONS_MAX]; /* A growth without a log has added it, and no record shows its
+				     resync. */
 	bool has_differed[REGIONS_MAX]; /* V220: a verification has recorded a difference there. */
 	bool has_damaged_log;		/* A fault has left a block of its log invalid. */
 	uint64_t settled_us;		/* when it was last seen in sync, long after any fault */
@@ -267,6 +269,14 @@ static void volume_follow(const Vx__Config *before, const Vx__Config *after, con
 		old == NULL || volume_plexes(after, vol).logs_valid == 0 ||
 		vol->maps != old->maps || vol->len != old->len || old->verify_fix ||
 		(shell_may_act(faults.utility) && !proto_equal(vol, old));
+	for (uint64_t region = 0; old != NULL && region < REGIONS_MAX; region++) {
+		bool *is_new = &writes_of(vol->rid)->is_new[region];
+
+		*is_new |= vol->len > old->len &&
+			   (region + 1) * REGION_BYTES > old->len * VX_SECTOR &&
+			   volume_plexes(after, vol).logs_valid == 0;
+		*is_new &= vol->state != VX__VOL_STATE__VOL_CLEAN;
+	}
 	if (old == NULL &&
 	    vol->upper_rid != 0) { /* The marks of a conversion are yet to be recovered. */
 		writes_of(vol->rid)->converted_us = world.now_us;
@@ -360,7 +370,8 @@ static void recovery_check(const struct volconf *conf, uint64_t region)
 	if (before != NULL && volume_was_in_sync(config_vol_rid(before, conf->rid), conf) &&
 	    writes_of(conf->rid)->last_us[region] < began_us &&
 	    !exempts(COPY_AFTER_FAULT, writes_of(conf->rid)->has_damaged_log) &&
-	    !exempts(COPY_WITHOUT_LOG, recovery_is_expected(before, conf))) {
+	    !exempts(COPY_WITHOUT_LOG,
+		     recovery_is_expected(before, conf) || writes_of(conf->rid)->is_new[region])) {
 		world_fail("RESYNC an orderly stop is followed by the recovery of region %u of %s",
 			   (unsigned int)region, conf->name);
 	}
