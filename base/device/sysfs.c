@@ -202,23 +202,27 @@ bool sysfs_lies_on_md(const char *dir)
 	return is_on_md(NULL, dir);
 }
 
-static bool is_behind_fabric(void *ctx, const char *dir)
+/* Only these paths prove that a disk has its host's power: ATA, NVMe on PCI, and loop. */
+static bool may_be_outside(void *ctx, const char *dir)
 {
 	char parent[PATH_MAX];
 
 	if (sysfs_parent(dir, parent)) {
 		dir = parent;
 	}
-	/* These are in the paths of iSCSI, Fibre Channel and NVMe over Fabrics. */
-	return strstr(dir, "/session") != NULL || strstr(dir, "/rport-") != NULL ||
-	       strstr(dir, "/nvme-fabrics/") != NULL || sysfs_is_multipath(dir) ||
-	       sysfs_any(dir, "multipath", is_behind_fabric, ctx) ||
-	       sysfs_any(dir, "slaves", is_behind_fabric, ctx);
+	if (strstr(dir, "/virtual/block/dm-") != NULL || strstr(dir, "/virtual/block/md") != NULL ||
+	    strstr(dir, "/virtual/nvme-subsystem/") != NULL) {
+		return sysfs_is_multipath(dir) ||
+		       sysfs_any(dir, "multipath", may_be_outside, ctx) ||
+		       sysfs_any(dir, "slaves", may_be_outside, ctx);
+	}
+	return strstr(dir, "/virtual/block/loop") == NULL && strstr(dir, "/ata") == NULL &&
+	       strstr(dir, "/nvme/") == NULL;
 }
 
 bool sysfs_lies_in_array(const char *dir)
 {
-	return is_behind_fabric(NULL, dir);
+	return may_be_outside(NULL, dir);
 }
 
 bool sysfs_has_write_cache(const char *dir)

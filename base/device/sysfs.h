@@ -36,7 +36,7 @@ bool sysfs_punches_holes(const char *dir);
 
 /* Returns true for an array of md, and for a device that lies on one. */
 bool sysfs_lies_on_md(const char *dir);
-/* Returns true if the device, or one below it, is reached over a storage network. */
+/* Returns true unless the device, and all below it, are known to be inside this host. */
 bool sysfs_lies_in_array(const char *dir);
 
 /* Returns true for a dm-multipath map. */

@@ -133,11 +133,26 @@ START_TEST(an_array_is_found_below_a_device)
 		{ "host2/session1/sdb/sdb1/partition", "1\n" },
 		{ "host3/rport-3:0-1/sdc/size", "8\n" },
 		{ "ata1/sda/size", "8\n" },
-		{ "dm-0/slaves/sdc", "->host3/rport-3:0-1/sdc" },
-		{ "dm-1/slaves/sda", "->ata1/sda" },
+		{ "virtio1/block/vda/size", "8\n" },
+		{ "host4/port-4:0/end_device-4:0/sdd/size", "8\n" },
+		{ "virtual/nvme-fabrics/ctl/nvme1/nvme1c1n1/size", "8\n" },
+		{ "0000:01:00.0/nvme/nvme0/nvme0c0n1/size", "8\n" },
+		{ "virtual/block/dm-0/slaves/sdc", "->host3/rport-3:0-1/sdc" },
+		{ "virtual/block/dm-1/slaves/sda", "->ata1/sda" },
+		{ "virtual/nvme-subsystem/s1/nvme1n1/multipath/c",
+		  "->virtual/nvme-fabrics/ctl/nvme1/nvme1c1n1" },
+		{ "virtual/nvme-subsystem/s0/nvme0n1/multipath/c",
+		  "->0000:01:00.0/nvme/nvme0/nvme0c0n1" },
 	};
-	static const char *const names[] = { "host2/session1/sdb/sdb1", "dm-0", "ata1/sda",
-					     "dm-1" };
+	/* The first three are inside the host. */
+	static const char *const names[] = { "ata1/sda",
+					     "virtual/block/dm-1",
+					     "virtual/nvme-subsystem/s0/nvme0n1",
+					     "host2/session1/sdb/sdb1",
+					     "virtual/block/dm-0",
+					     "virtual/nvme-subsystem/s1/nvme1n1",
+					     "virtio1/block/vda",
+					     "host4/port-4:0/end_device-4:0/sdd" };
 	char root[TEMP_PATH_MAX];
 	char dir[PATH_MAX];
 
@@ -148,7 +163,7 @@ START_TEST(an_array_is_found_below_a_device)
 	}
 	for (size_t i = 0; i < VX_COUNT_OF(names); i++) {
 		snprintf(dir, sizeof(dir), "%s/%s", root, names[i]);
-		ck_assert_msg(sysfs_lies_in_array(dir) == (i < 2), "%s", names[i]);
+		ck_assert_msg(sysfs_lies_in_array(dir) == (i >= 3), "%s", names[i]);
 	}
 	temp_folder_remove(root);
 }
