@@ -113,7 +113,9 @@ void control_plex_error(struct volume *volume, uint64_t plex_rid, uint64_t offse
 	event.offset = offset / VX_SECTOR;
 	event.len = length / VX_SECTOR;
 	event.write = write;
-	event.error = error;
+	/* V243: the first report may come before vxconfigd has the group. */
+	volume->spoilt_log = error == -VX_E_CORRUPT ? plex_rid : volume->spoilt_log;
+	event.error = plex_rid == volume->spoilt_log ? -VX_E_CORRUPT : error;
 	msg.body_case = VX__IPC__BODY_IOD_PLEX_ERROR;
 	msg.iod_plex_error = &event;
 	control_event(iod->control, &msg);
