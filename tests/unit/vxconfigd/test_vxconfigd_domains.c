@@ -104,9 +104,7 @@ static void warns(const char *line, const char *text)
 static void is_silent(const char *line)
 {
 	sample_do(s, line);
-	ck_assert_msg(strstr(s->last_line, "warning") == NULL ||
-			      strstr(s->last_line, "was freed") != NULL,
-		      "%s: %s", line, s->last_line);
+	ck_assert_msg(strstr(s->last_line, "warning") == NULL, "%s: %s", line, s->last_line);
 }
 
 static enum redundancy_state redundancy_of(const char *volume)
@@ -187,7 +185,8 @@ START_TEST(a_mirror_grows_on_its_host_then_on_a_free_one_then_anywhere)
 	sample_do(s, "vxassist -g data remove volume v w");
 	make_mirrored_later();
 	sample_do(s, "vxassist -g data make fill 1000m a2");
-	is_silent("vxassist -g data growto v 1500m");
+	is_silent("vxassist -g data growto v 1500m init=active"); /* Zeroes over the removed volumes
+								     would warn. */
 	ck_assert_str_eq(mirrors_of("v"), "ac b");
 	sample_do(s, "vxassist -g data remove volume v");
 	make_mirrored_later();

@@ -292,6 +292,18 @@ static int max_size(const char *line, Vx__Reply *reply)
 	return query_max_size(s->config, &words.request, reply);
 }
 
+static uint64_t planned_log_len(void)
+{
+	uint64_t len = 0;
+
+	for (size_t i = 0; i < s->plan->delta->n_put; i++) {
+		const Vx__Record *put = s->plan->delta->put[i];
+
+		len += put->kind_case == VX__RECORD__KIND_PLEX && put->plex->is_log ? put->plex->len : 0;
+	}
+	return len;
+}
+
 START_TEST(max_size_can_be_made)
 {
 	static const char *const attrs[] = {
@@ -313,9 +325,13 @@ START_TEST(max_size_can_be_made)
 			 attrs[i]);
 		ck_assert_msg(sample_plan(s, line) == 0, "%s: %s", line, s->text);
 		ck_assert_msg(strstr(s->last_line, "warning") == NULL, "%s: %s", line, s->last_line);
-		/* A mirror can be a little longer, with fewer logs or without their change maps. */
-		snprintf(line, sizeof(line), "vxassist -g data make big %llu %s",
-			 sectors + (attrs[i][0] == '\0' || strstr(attrs[i], "nolog") != NULL ? 16 : 4096), attrs[i]);
+
+		const uint64_t logs = planned_log_len();
+
+		/* A mirror can be a little longer, but only at the cost of its logs. */
+		snprintf(line, sizeof(line), "vxassist -g data make big %llu %s", sectors + 16, attrs[i]);
+		ck_assert_msg(sample_plan(s, line) != 0 || planned_log_len() < logs, "%s", line);
+		snprintf(line, sizeof(line), "vxassist -g data make big %llu %s", sectors + 4096, attrs[i]);
 		ck_assert_msg(sample_plan(s, line) != 0, "%s", line);
 	}
 }

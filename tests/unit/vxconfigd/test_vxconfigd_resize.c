@@ -32,19 +32,35 @@ static size_t subdisks(const char *name)
 
 TEST_CASE("all", .setup = setup, .teardown = teardown);
 
+static void first_resync_ends(void)
+{
+	const Vx__Vol *vol = sample_vol(s, "v");
+	char reason[VX_REASON_MAX];
+	struct plan *plan = NULL;
+
+	ck_assert_int_eq(plan_synced(s->config, vol->rid, &vol->blank, 1, &plan), 0);
+	ck_assert_msg(config_apply(s->config, plan->delta, reason) == 0, "%s", reason);
+	plan_free(plan);
+}
+
 START_TEST(a_volume_grows_where_it_is)
 {
-	sample_do(s, "vxassist -g data make v 10m layout=mirror logtype=drl init=active d1 d2");
-	sample_do(s, "vxassist -g data growby v 10m init=active"); /* the logs are behind it */
+	sample_do(s, "vxassist -g data make v 10m layout=mirror logtype=drl d1 d2");
+	ck_assert_int_eq(sample_vol(s, "v")->state, VX__VOL_STATE__VOL_SYNC);
+	first_resync_ends();
+	sample_do(s, "vxassist -g data growby v 10m"); /* the logs are behind it */
 	ck_assert_uint_eq(sample_vol(s, "v")->len, 20 * MB);
 	ck_assert_uint_eq(sample_plex(s, "v-01")->len, 20 * MB);
 	ck_assert_uint_eq(sample_plex(s, "v-02")->len, 20 * MB);
 	ck_assert_uint_eq(subdisks("v-01"), 2);
 	ck_assert_uint_eq(s->plan->quiesce_count, 1);
 	ck_assert_uint_eq(s->plan->format_log_count, 1);
-	sample_do(s, "vxassist -g data growto v 50m init=active"); /* behind the second subdisk */
+	ck_assert_uint_eq(sample_vol(s, "v")->blank_from, 10 * MB);
+	first_resync_ends();
+	sample_do(s, "vxassist -g data growto v 50m"); /* behind the second subdisk */
 	ck_assert_uint_eq(subdisks("v-01"), 2);
 	ck_assert_uint_eq(sample_vol(s, "v")->len, 50 * MB);
+	first_resync_ends();
 	sample_do(s, "vxassist -g data -f shrinkto v 5m");
 	ck_assert_uint_eq(subdisks("v-01"), 1);
 	ck_assert_uint_eq(sample_plex(s, "v-02")->len, 5 * MB);
