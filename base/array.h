@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Searches in short arrays. Pure. */
+/* Short arrays. */
 #ifndef VX_BASE_ARRAY_H
 #define VX_BASE_ARRAY_H
 
+#include <stdlib.h>
 #include <string.h>
 
 /* For numbers and pointers. It may evaluate its arguments several times. */
@@ -23,6 +24,15 @@ static inline bool texts_have(char *const *list, size_t count, const char *text)
 		}
 	}
 	return false;
+}
+
+/* Frees an array of pointers, and what they point to. */
+static inline void list_free(void **list, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		free(list[i]);
+	}
+	free((void *)list);
 }
 
 #endif

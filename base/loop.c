@@ -11,6 +11,7 @@
 #include <qb/qbloop.h>
 #include <qb/qbdefs.h>
 
+#include "base/array.h"
 #include "base/log.h"
 #include "base/proto.h"
 
@@ -67,10 +68,7 @@ void loop_destroy(struct loop *loop)
 {
 	if (loop != NULL) {
 		qb_loop_destroy(loop->qb);
-		for (size_t i = 0; i < loop->fd_count; i++) {
-			free(loop->fd[i]);
-		}
-		free(loop->fd);
+		list_free((void **)loop->fd, loop->fd_count);
 		free(loop);
 	}
 }

@@ -13,6 +13,7 @@
 
 #include "agent/adm/settings.h"
 #include "agent/pacemaker/coverage.h"
+#include "base/array.h"
 #include "base/process/capture.h"
 #include "base/errors.h"
 #include "base/facts.h"
@@ -79,10 +80,7 @@ static void cluster_load(struct fence_cluster *cluster)
 
 static void cluster_free(struct fence_cluster *cluster)
 {
-	for (size_t i = 0; i < cluster->node_count; i++) {
-		free(cluster->node[i]);
-	}
-	free((void *)cluster->node);
+	list_free((void **)cluster->node, cluster->node_count);
 	free(cluster->name);
 }
 

@@ -10,6 +10,7 @@
 #include "agent/pacemaker/cib.h"
 #include "agent/pacemaker/cib_load.h"
 #include "agent/pacemaker/cib_tree.h"
+#include "base/array.h"
 #include "base/errors.h"
 #include "base/limits.h"
 #include "base/proto.h"
@@ -116,10 +117,7 @@ static void methods_add_keys(struct fence_methods *methods, const xmlNode *root,
 
 static void method_free(struct fence_method *method)
 {
-	for (size_t i = 0; i < method->disk_count; i++) {
-		free(method->disk[i]);
-	}
-	free((void *)method->disk);
+	list_free((void **)method->disk, method->disk_count);
 	free(method->name);
 }
 

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
@@ -239,4 +240,14 @@ bool sysfs_takes_discards(const char *dir)
 	char parent[PATH_MAX];
 
 	return !limit_is_zero(sysfs_parent(dir, parent) ? parent : dir, "queue/discard_max_bytes");
+}
+
+dev_t sysfs_node_device(int folder, const char *name)
+{
+	struct statx status;
+
+	return statx(folder, name, AT_STATX_DONT_SYNC, STATX_TYPE, &status) == 0 &&
+			       S_ISBLK(status.stx_mode)
+		       ? makedev(status.stx_rdev_major, status.stx_rdev_minor)
+		       : 0;
 }

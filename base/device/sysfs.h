@@ -48,5 +48,7 @@ bool sysfs_is_multipath(const char *dir);
  * no map has the device; -ENXIO for a partition that the map lacks.
  */
 [[nodiscard]] int sysfs_multipath_node(const char *dir, char *out_node);
+/* Returns the block device of that node, or 0. It does not wait for the server of FUSE or NFS. */
+dev_t sysfs_node_device(int folder, const char *name);
 
 #endif

@@ -48,7 +48,7 @@ static int cmap_read_nodes(cmap_handle_t handle, struct cluster_info *out_info, 
 		}
 		if (out_info->count == VX_NODES_MAX) {
 			return vx_fail(out_reason, -VX_E_INVAL,
-				 "corosync.conf names more than %d nodes", VX_NODES_MAX);
+				       "corosync.conf names more than %d nodes", VX_NODES_MAX);
 		}
 		cmap_text(handle, place, "ring0_addr", node.addr, sizeof(node.addr));
 		cmap_text(handle, place, "name", node.name, sizeof(node.name));
@@ -145,14 +145,14 @@ int cluster_name_check(const char *name, char *out_reason)
 {
 	if (name[0] == '\0') {
 		return vx_fail(out_reason, -VX_E_INVAL,
-			 "corosync.conf gives the cluster no name (totem.cluster_name): labels of disks "
-			 "say by it whose they are");
+			       "corosync.conf gives the cluster no name (totem.cluster_name): labels of disks "
+			       "say by it whose they are");
 	}
 	if (strlen(name) > VX_CLUSTERNAME_MAX) {
 		return vx_fail(out_reason, -VX_E_INVAL,
-			 "the name of the cluster has %zu bytes (totem.cluster_name in corosync.conf), at "
-			 "most %d are possible: it is written into the labels of disks",
-			 strlen(name), VX_CLUSTERNAME_MAX);
+			       "the name of the cluster has %zu bytes (totem.cluster_name in corosync.conf), at "
+			       "most %d are possible: it is written into the labels of disks",
+			       strlen(name), VX_CLUSTERNAME_MAX);
 	}
 	return 0;
 }

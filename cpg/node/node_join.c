@@ -260,7 +260,7 @@ static int node_start_lacks(struct node *node, char *reason)
 	if (node->client[NODE_CONFIGD] == NULL) {
 		node_configd_spawn(node);
 		return vx_fail(reason, -VX_E_NODAEMON, "vxconfigd is not enabled%.400s",
-			 node->configd_trouble);
+			       node->configd_trouble);
 	}
 	return 0;
 }

@@ -57,8 +57,8 @@ int node_list_reread(struct node *node, char *out_reason)
 	if (view_state(node->core) != VS_OUT &&
 	    (now.self != before->self || strcmp(now.name, before->name) != 0)) {
 		return vx_fail(out_reason, -VX_E_INVAL,
-			 "the name of the cluster or the id of this node has changed: it must leave "
-			 "and join again");
+			       "the name of the cluster or the id of this node has changed: it must leave "
+			       "and join again");
 	}
 	list_move(node, &now);
 	node_names_refresh(node);

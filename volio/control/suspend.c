@@ -109,9 +109,9 @@ static int suspension_check_settled(const struct suspension *suspension, char *o
 		if (volume != NULL && ((volume_is_leaving(volume) && volume->vio->shown_in_flight > 0) ||
 				       volume_is_overdue(volume))) {
 			return vx_fail(out_reason, -VX_E_BUSY,
-				 "volume %s: a disk has not answered yet, and may still be written: restore its "
-				 "path, or fence the node",
-				 volume->conf->name);
+				       "volume %s: a disk has not answered yet, and may still be written: restore its "
+				       "path, or fence the node",
+				       volume->conf->name);
 		}
 	}
 	return 0;

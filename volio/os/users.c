@@ -60,16 +60,6 @@ static struct user_row *users_add(struct users *users, dev_t device, pid_t pid)
 	return &users->row[users->count - 1];
 }
 
-static dev_t users_block_device(int folder, const char *name)
-{
-	struct statx status;
-
-	return statx(folder, name, AT_STATX_DONT_SYNC, STATX_TYPE, &status) == 0 &&
-			       S_ISBLK(status.stx_mode)
-		       ? makedev(status.stx_rdev_major, status.stx_rdev_minor)
-		       : 0;
-}
-
 /* ---- mounts ---- */
 
 static uint64_t sysfs_number(const char *dir, const char *name)
@@ -104,7 +94,7 @@ static void users_on_mount(void *ctx, const struct mounts_entry *mount)
 {
 	const struct namespace *space = ctx;
 	const dev_t device = major(mount->device) != 0		    ? mount->device :
-			     strncmp(mount->source, "/dev/", 5) == 0 ? users_block_device(AT_FDCWD, mount->source) :
+			     strncmp(mount->source, "/dev/", 5) == 0 ? sysfs_node_device(AT_FDCWD, mount->source) :
 								       0;
 	char point[USERS_WHO_MAX];
 
@@ -190,7 +180,7 @@ static void users_files(struct users *users, pid_t pid, bool only_dev)
 
 	while (folder != NULL && (entry = readdir(folder)) != NULL) {
 		dev_t device = entry->d_name[0] != '.' && users_may_stat(dirfd(folder), entry->d_name, only_dev) ?
-				       users_block_device(dirfd(folder), entry->d_name) :
+				       sysfs_node_device(dirfd(folder), entry->d_name) :
 				       0;
 
 		if (device != 0 && command[0] == '\0') {
@@ -235,7 +225,7 @@ static dev_t users_backing_device(const char *backing)
 	char anchor[PATH_MAX];
 
 	if (deleted == NULL) {
-		return strncmp(backing, "/dev/", strlen("/dev/")) == 0 ? users_block_device(AT_FDCWD, backing) : 0;
+		return strncmp(backing, "/dev/", strlen("/dev/")) == 0 ? sysfs_node_device(AT_FDCWD, backing) : 0;
 	}
 	if (strncmp(backing, path_device_dir(), root) == 0 && backing[root] == '/') {
 		name = strchr(backing + root + 1, '/');
@@ -244,7 +234,7 @@ static dev_t users_backing_device(const char *backing)
 		return 0;
 	}
 	snprintf(anchor, sizeof(anchor), "%s/.block%.*s", path_device_dir(), (int)(deleted - name), name);
-	return users_block_device(AT_FDCWD, anchor);
+	return sysfs_node_device(AT_FDCWD, anchor);
 }
 
 /* The kernel lists a loop device among the holders of no device, and no process has it open. */
@@ -262,7 +252,7 @@ static void users_loops(struct users *users)
 
 		/* One without a node here belongs to another container, where its path means another file. */
 		snprintf(backing, sizeof(backing), "/dev/%.*s", (int)strcspn(name, "/"), name);
-		if (users_block_device(AT_FDCWD, backing) != 0 &&
+		if (sysfs_node_device(AT_FDCWD, backing) != 0 &&
 		    sysfs_read(found.gl_pathv[i], "backing_file", backing, sizeof(backing))) {
 			device = users_backing_device(backing);
 		}

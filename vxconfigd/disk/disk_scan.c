@@ -10,6 +10,7 @@
 #include <sys/sysmacros.h>
 
 #include "base/conf/conf_patterns.h"
+#include "base/device/sysfs.h"
 #include "base/errors.h"
 #include "base/fnv.h"
 #include "base/log.h"
@@ -29,17 +30,6 @@ struct glob_job {
 	dev_t *device; /* as found_device, for each of them */
 };
 
-/* AT_STATX_DONT_SYNC: a path that leads to a file on FUSE or NFS does not wait for its server. */
-static dev_t glob_device(const char *path)
-{
-	struct statx st;
-
-	return statx(AT_FDCWD, path, AT_STATX_DONT_SYNC, STATX_TYPE, &st) == 0 &&
-			       S_ISBLK(st.stx_mode)
-		       ? makedev(st.stx_rdev_major, st.stx_rdev_minor)
-		       : 0;
-}
-
 static void glob_run(struct worker_job *base)
 {
 	struct glob_job *job = (struct glob_job *)base;
@@ -47,7 +37,7 @@ static void glob_run(struct worker_job *base)
 	conf_patterns_glob(job->set->patterns, &job->paths);
 	job->device = proto_grow(NULL, job->paths.gl_pathc, sizeof(*job->device));
 	for (size_t i = 0; i < job->paths.gl_pathc; i++) {
-		job->device[i] = glob_device(job->paths.gl_pathv[i]);
+		job->device[i] = sysfs_node_device(AT_FDCWD, job->paths.gl_pathv[i]);
 	}
 }
 

@@ -274,11 +274,11 @@ static int image_label(struct copy_image *image, const struct copy_reader *reade
 	}
 	if (strcmp(image->label.diskid, diskid) != 0) {
 		return vx_fail(out_reason, -VX_E_NODISK, "is another disk now (id %s)",
-				  image->label.diskid);
+			       image->label.diskid);
 	}
 	if (image->label.dgid[0] != '\0' && strcmp(image->label.dgid, dgid) != 0) {
 		return vx_fail(out_reason, -VX_E_NODISK, "belongs to disk group %s (id %s)",
-				  image->label.group, image->label.dgid);
+			       image->label.group, image->label.dgid);
 	}
 	snprintf(image->place.diskid, sizeof(image->place.diskid), "%s", diskid);
 	image->place.layout = image->label.layout;

@@ -38,22 +38,22 @@ int disk_label_geometry(uint64_t len, uint64_t priv_len, struct disk_label *out_
 
 	if (private_layout_make(priv_len, &layout) != 0) {
 		return vx_fail(out_reason, -VX_E_INVAL,
-				  "a private region has %d to %d sectors, a multiple of %d: not %llu",
-				  VX_PRIV_LEN_MIN, VX_PRIV_LEN_MAX, SECTORS_PER_BLOCK,
-				  (unsigned long long)priv_len);
+			       "a private region has %d to %d sectors, a multiple of %d: not %llu",
+			       VX_PRIV_LEN_MIN, VX_PRIV_LEN_MAX, SECTORS_PER_BLOCK,
+			       (unsigned long long)priv_len);
 	}
 
 	uint64_t pub_offset = (priv_len + PUBLIC_ALIGN - 1) / PUBLIC_ALIGN * PUBLIC_ALIGN;
 
 	if (len < pub_offset + PUBLIC_MIN) {
 		return vx_fail(out_reason, -VX_E_NOSPACE,
-				  "too small: %llu sectors, with a private region of %llu at least %llu are needed",
-				  (unsigned long long)len, (unsigned long long)priv_len,
-				  (unsigned long long)(pub_offset + PUBLIC_MIN));
+			       "too small: %llu sectors, with a private region of %llu at least %llu are needed",
+			       (unsigned long long)len, (unsigned long long)priv_len,
+			       (unsigned long long)(pub_offset + PUBLIC_MIN));
 	}
 	if (len > VX_SECTORS_MAX) {
 		return vx_fail(out_reason, -VX_E_INVAL, "too large: %llu sectors",
-				  (unsigned long long)len);
+			       (unsigned long long)len);
 	}
 	out_label->len = len;
 	out_label->priv_len = priv_len;
@@ -213,7 +213,7 @@ int disk_label_pick(const uint8_t *blocks, struct disk_label *out_label,
 	if (rc[best] == 0 && rc[1 - best] == 0 && sequence[0] == sequence[1] &&
 	    memcmp(blocks, blocks + VX_BLOCK, VX_BLOCK) != 0) {
 		return vx_fail(out_reason, -VX_E_CORRUPT,
-				  "has two different labels (written by two hosts at one time?)");
+			       "has two different labels (written by two hosts at one time?)");
 	}
 	if (rc[best] != 0) {
 		unsigned int worse = rc[0] == -VX_E_CORRUPT ? 0 : 1;

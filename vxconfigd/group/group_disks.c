@@ -122,17 +122,17 @@ int group_may_take(const struct group *group, const char *diskid, const char *na
 
 	if (other != NULL) {
 		return vx_fail(out_reason, -VX_E_OWNER, "disk %s (%s) is in disk group %s", name, diskid,
-			 other->name);
+			       other->name);
 	}
 	if (label_read && disk != NULL && disk->label.dgid[0] != '\0' &&
 	    strcmp(disk->label.dgid, group->dgid) != 0 && (from_dgid == NULL || strcmp(disk->label.dgid, from_dgid) != 0)) {
 		return vx_fail(out_reason, -VX_E_OWNER,
-			 "disk %s (device %s) appears to be owned by disk group %s", name,
-			 disk->device, disk->label.group);
+			       "disk %s (device %s) appears to be owned by disk group %s", name,
+			       disk->device, disk->label.group);
 	}
 	if (disk != NULL && disk_is_being_set_up(configd->disks, disk)) {
 		return vx_fail(out_reason, -VX_E_BUSY,
-			 "disk %s: vxdisk setup of device %s is under way there", name, disk->device);
+			       "disk %s: vxdisk setup of device %s is under way there", name, disk->device);
 	}
 	return 0;
 }

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/limits.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
@@ -73,8 +74,5 @@ void server_reset_select(const struct configd *configd, const Vx__Request *reque
 
 void server_reset_release(Vx__IodQuery *query)
 {
-	for (size_t i = 0; i < query->n_reset_key; i++) {
-		free(query->reset_key[i]);
-	}
-	free(query->reset_key);
+	list_free((void **)query->reset_key, query->n_reset_key);
 }

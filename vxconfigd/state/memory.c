@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/array.h"
 #include "base/errors.h"
 #include "base/proto.h"
 #include "base/state_file.h"
@@ -303,10 +304,7 @@ static Vx__GroupMemory *memory_add(struct memory *memory, const char *dgid)
 
 static void memory_enabled_free(Vx__GroupMemory *group)
 {
-	for (size_t i = 0; i < group->n_enabled; i++) {
-		free(group->enabled[i]);
-	}
-	free(group->enabled);
+	list_free((void **)group->enabled, group->n_enabled);
 	group->enabled = NULL;
 	group->n_enabled = 0;
 }

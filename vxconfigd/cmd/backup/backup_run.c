@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "base/array.h"
 #include "base/format/cow_size.h"
 #include "base/proto.h"
 #include "vxconfigd/api/request.h"
@@ -307,8 +308,5 @@ int words_run(const struct backup_run *run, struct words *words,
 
 void words_free(struct words *words)
 {
-	for (size_t i = 0; i < words->count; i++) {
-		free(words->word[i]);
-	}
-	free((void *)words->word);
+	list_free((void **)words->word, words->count);
 }

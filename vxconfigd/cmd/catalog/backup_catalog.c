@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/array.h"
 #include "base/errors.h"
 #include "base/file_sum.h"
 #include "base/limits.h"
@@ -151,10 +152,7 @@ int catalog_groups(const char *root, struct catalog_groups *out_groups)
 
 void catalog_groups_free(struct catalog_groups *groups)
 {
-	for (size_t i = 0; i < groups->count; i++) {
-		free(groups->directory[i]);
-	}
-	free(groups->directory);
+	list_free((void **)groups->directory, groups->count);
 }
 
 int catalog_files(const char *tool, const char *directory, FILE *err,

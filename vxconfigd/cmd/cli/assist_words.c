@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/limits.h"
 #include "base/proto.h"
 #include "base/text.h"
@@ -283,10 +284,7 @@ bool assist_words_begin(const struct tool_io *io, const struct tool *tool, int a
 	if (runs) {
 		command_line_restore(command_request(*out_command), argc, argv);
 	}
-	for (size_t i = 0; i < line.count; i++) {
-		free(line.word[i]);
-	}
-	free(line.word);
+	list_free((void **)line.word, line.count);
 	free(words);
 	return runs;
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/errors.h"
 #include "base/proto.h"
 #include "vxconfigd/metadata/stat_select.h"
@@ -103,10 +104,7 @@ static struct stat_related stat_related_find(const Vx__Reply *reply, const struc
 
 static void stat_related_free(struct stat_related *related)
 {
-	for (size_t i = 0; i < related->count; i++) {
-		free(related->key[i]);
-	}
-	free(related->key);
+	list_free((void **)related->key, related->count);
 }
 
 /* Without a choice of classes: the named objects, or else all volumes. */

@@ -143,8 +143,8 @@ int config_replay(Vx__Config *config, const Vx__Delta *delta, char *out_reason)
 	for (size_t i = 0; i < delta->n_del_rid; i++) {
 		if (!config_remove(config, delta->del_rid[i])) {
 			return vx_fail(out_reason, -VX_E_INVAL,
-				 "the change removes record %" PRIu64 ", which does not exist",
-				 delta->del_rid[i]);
+				       "the change removes record %" PRIu64 ", which does not exist",
+				       delta->del_rid[i]);
 		}
 	}
 	for (size_t i = 0; i < delta->n_put; i++) {
