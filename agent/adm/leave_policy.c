@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/model/volume.h"
 #include "base/text.h"
 #include "base/timeouts.h"
 
@@ -68,7 +69,7 @@ bool leave_has_unlogged_mirrors(const Vx__IodReport *report)
 
 		/* The master may be starting a stopped volume (T32). */
 		if (!volume->is_private &&
-		    (volume->kstate != VX__KSTATE__KS_ENABLED ||
+		    (!volume_info_is_started(volume) ||
 		     (volume->mirrors_up_to_date > 1 && volume->logs == 0))) {
 			return true;
 		}

@@ -7,6 +7,11 @@ bool volume_is_started(const Vx__Vol *vol)
 	return vol != NULL && vol->kstate == VX__KSTATE__KS_ENABLED;
 }
 
+bool volume_info_is_started(const Vx__VolInfo *info)
+{
+	return info->kstate == VX__KSTATE__KS_ENABLED;
+}
+
 bool volume_is_stopped(const Vx__Vol *vol)
 {
 	return vol->kstate == VX__KSTATE__KS_DISABLED;

@@ -8,6 +8,7 @@
 
 /* Returns false for NULL. */
 bool volume_is_started(const Vx__Vol *vol);
+bool volume_info_is_started(const Vx__VolInfo *info);
 bool volume_is_stopped(const Vx__Vol *vol);
 /* The volume has never been started, or was made from a description. */
 bool volume_is_empty(const Vx__Vol *vol);

@@ -328,7 +328,7 @@ static void draw_cut(void)
 	const unsigned int host = below(world.host_count);
 	const unsigned int peer = (host + 1 + below(world.host_count - 1)) % world.host_count;
 
-	play("cut-link %s %s peers=%s way=%s", chance(35) ? "cable" : "link", world.host[host].node,
+	play("cut-link %s %s peers=%s way=%s", chance(45) ? "cable" : "link", world.host[host].node,
 	     chance(50) ? world.host[peer].node : "all",
 	     script_words(WAY_WORDS, 1u << below(WAY_COUNT)));
 }
@@ -357,7 +357,7 @@ static void draw_turn(const char *node)
 		play("decay %s %s choices=%u", node, volume->vol->name, choices());
 	} else if (is_calm && player_has(WITH_FENCINGS) && chance(20)) {
 		play("lose %s choices=%u", node_any(), choices());
-	} else if (is_calm && player_has(WITH_MOVES) && chance(10)) {
+	} else if (is_calm && player_has(WITH_MOVES) && chance(14)) {
 		draw_split(node, volume->vol->name);
 	} else if (is_calm && player_has(WITH_LOCAL) && (story.kinds & 1u << FAULT_link) != 0 &&
 		   chance(8)) {

@@ -122,7 +122,8 @@ static bool links_await_disks(const struct instant *instant, bool origin_answers
 {
 	/* A store that hangs or is full has had its wait. */
 	const bool may_return = origin_answers && failure_is_young(instant) &&
-				instant->session.tries < TRIES_OF_HANG && !LIFE_MUTANT(V214_RETURN);
+				instant->session.tries < TRIES_OF_HANG &&
+				!LIFE_MUTANT(V214_RETURN) && !LIFE_MUTANT(V136_LOCAL);
 	bool waits = false;
 
 	for (size_t i = 0; i < instant->links.count; i++) {

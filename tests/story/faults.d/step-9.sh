@@ -38,7 +38,7 @@ fault no-io-without-vxconfigd 9 'I/O goes on everywhere, on $node too' \
 	use first no-io-without-vxconfigd
 
 broken still-enabled vxdg \
-	vxconfigd/cmd/group/last_known.c 'heap_text("disabled")' 'heap_text("enabled,shared")'
+	vxconfigd/cmd/group/last_known.c 'proto_string("disabled")' 'proto_string("enabled,shared")'
 fault still-enabled 9 'vxdg list on $node shows the group disabled' \
 	use first still-enabled
 
