@@ -26,6 +26,7 @@ three-local +stop-all +disk-dead:lun1 +disk-dead:lun3 -stop-all
 two-san +crash:b +stop-all +disk-dead:lun1 -stop-all
 two-san +path:b:lun1 +path:b:lun2 -path:b:lun2 -path:b:lun1
 two-local +disk-dead:lun1 +disk-dead:lun2
+mixed +disk-dead:lun3 +link:a -link:a
 STORIES
 
 # Only the table counts here, because the bounds are those of the seeds.

@@ -31,6 +31,7 @@
 #include "tests/lifesim/services.h"
 #include "tests/lifesim/tally.h"
 #include "tests/lifesim/truth.h"
+#include "vxconfigd/metadata/snapshot/instant.h"
 
 #define BOOT_US (9 * SECONDS)	 /* A host that gets power, or is fenced, is in the ring by then. */
 #define OUTAGE_US (25 * SECONDS) /* So long a trouble lasts beside which nothing can be served. */
@@ -67,6 +68,20 @@ static bool group_is_in_use(void)
 	return false;
 }
 
+/* V214: the write would cost a snapshot whose cache is sound, but only behind a cut data link. */
+static bool cache_is_cut_off(const struct host *host, const struct model_volume *origin)
+{
+	bool is_cut_off = false;
+
+	for_each_volume (vol, origin->records) {
+		is_cut_off |= vol->link != NULL && vol->link->source_rid == origin->vol->rid &&
+			      link_is_valid(origin->records, vol->link) &&
+			      damage_takes_store(origin->records, vol, ~truth_disks_of(host)) &&
+			      !damage_takes_store(origin->records, vol, ~truth_disks_in_reach());
+	}
+	return is_cut_off && faults_since(1u << FAULT_link, world.now_us);
+}
+
 /* Returns true if the host must serve the volume without a command. */
 static bool host_must_serve(const struct host *host, const struct model_volume *volume)
 {
@@ -84,6 +99,7 @@ static bool host_must_serve(const struct host *host, const struct model_volume *
 	const int share = truth_share_of_copies(disks);
 
 	return !exempts(FEW_COPIES, share < 0) &&
+	       !exempts(CACHE_CUT_OFF, cache_is_cut_off(host, volume)) &&
 	       !exempts(HALF_AT_START,
 			share == 0 && !group_is_in_use() && !hosts_are_all_witnesses());
 }

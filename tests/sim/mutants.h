@@ -627,6 +627,7 @@
 	X(R40_CLOSED, "such a node gets no new lease in a closed view") \
 	X(V214_VOTE, "a cache that no node can write loses a mirror, and no snapshot") \
 	X(V214_RETURN, "a snapshot waits for the only disk of its cache for a while") \
+	X(V214_SOURCE, "an origin that hangs for a while costs no snapshot") \
 	X(V214_LINK, "a snapshot waits for the data link to its cache") \
 	X(V214_ORIGIN, "a snapshot waits while only a node without the origin reaches its cache") \
 	X(V184_FREED, "no node writes to the log of a volume that has been removed") \

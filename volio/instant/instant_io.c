@@ -163,6 +163,17 @@ static bool io_has_timed_out(struct instant_io *io)
 		 LIFE_MUTANT(V136_HELD)));
 }
 
+static bool io_reads_origin(const struct instant_io *io)
+{
+	const struct cow_links *links = &io->instant->links;
+	bool reads = false;
+
+	for (size_t i = 0; i < links->count; i++) {
+		reads |= io->transfer.kind == IO_READ && link_origin(&links->link[i]) == io->volume;
+	}
+	return reads && !LIFE_MUTANT(V214_SOURCE);
+}
+
 void instant_ios_tick(struct instant *instant)
 {
 	for (struct instant_io *io = LIST_FIRST(&instant->ios); io != NULL;
@@ -183,8 +194,9 @@ void instant_ios_tick(struct instant *instant)
 			io->done = NULL;
 			done(io, -ETIMEDOUT);
 		}
-		/* V136: each further try would keep the origin waiting just as long. */
-		if (!io->is_trial) {
+		/* V136: each further try would keep the origin waiting just as long, unless that
+		 * hangs itself. */
+		if (!io->is_trial && !io_reads_origin(io)) {
 			instant->session.tries = MAX(instant->session.tries, TRIES_OF_HANG);
 		}
 	}
