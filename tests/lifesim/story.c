@@ -360,7 +360,7 @@ static void draw_turn(const char *node)
 	} else if (is_calm && player_has(WITH_MOVES) && chance(14)) {
 		draw_split(node, volume->vol->name);
 	} else if (is_calm && player_has(WITH_LOCAL) && (story.kinds & 1u << FAULT_link) != 0 &&
-		   chance(12)) {
+		   chance(10)) {
 		draw_cut();
 	} else if ((player_has(WITH_LOCAL) || player_has(WITH_IOSHIP)) && chance(1)) {
 		draw_reload();

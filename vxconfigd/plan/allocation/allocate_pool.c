@@ -66,15 +66,10 @@ bool want_is_across(const struct allocate_want *want)
 	return want->domain.tag[0] != '\0' && !want->domain.is_implied;
 }
 
-static bool rids_have(const uint64_t *rid, size_t count, const Vx__Dm *dm)
-{
-	return ARRAY_HAS(rid, count, dm->rid);
-}
-
 bool want_allows(const struct allocate_want *want, const Vx__Dm *dm)
 {
 	return want->disk_count == 0 ? allocate_disk_is_ordinary(dm)
-				     : rids_have(want->disk, want->disk_count, dm);
+				     : ARRAY_HAS(want->disk, want->disk_count, dm->rid);
 }
 
 /* Notes which disks have data or logs of the volume already. */
@@ -212,7 +207,7 @@ struct pool *disk_pool_create(const Vx__Config *config, const struct allocate_wa
 		}
 		disk.only_log = !want_allows(want, disk.dm);
 		disk.no_log = want->log_disk_count > 0 &&
-			      !rids_have(want->log_disk, want->log_disk_count, disk.dm);
+			      !ARRAY_HAS(want->log_disk, want->log_disk_count, disk.dm->rid);
 		if (!disk.only_log || (want->log_disk_count > 0 && !disk.no_log)) {
 			pool->disk[pool->disk_count++] = disk;
 		}

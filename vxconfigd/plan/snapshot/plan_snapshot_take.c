@@ -39,11 +39,6 @@ struct chosen {
 
 /* ---- the plexes ---- */
 
-static bool chosen_has(const struct chosen *chosen, const Vx__Plex *plex)
-{
-	return ARRAY_HAS(chosen->plex, chosen->count, plex);
-}
-
 static int plex_check_ready(struct plan_work *work, const Vx__Vol *origin, const Vx__Plex *plex)
 {
 	if (plex_is_attaching(plex)) {
@@ -68,8 +63,9 @@ static int choose_named(struct plan_work *work, const Vx__Vol *origin, char *nam
 		if (plex->vol_rid != origin->rid || plex->is_log) {
 			return plan_say(work, PLEX_NOT_OF, plex->name, origin->name);
 		}
-		error = chosen_has(chosen, plex) ? plan_say(work, TWICE, plex->name)
-						 : plex_check_ready(work, origin, plex);
+		error = ARRAY_HAS(chosen->plex, chosen->count, plex)
+				? plan_say(work, TWICE, plex->name)
+				: plex_check_ready(work, origin, plex);
 		if (error != 0) {
 			return error;
 		}
@@ -97,7 +93,8 @@ static int choose_any(struct plan_work *work, const Vx__Vol *origin, const struc
 		Vx__Plex *best = NULL;
 
 		for_each_plex_of (plex, work->after, origin) {
-			if (plex_is_snapshot_mirror(origin, plex) && !chosen_has(chosen, plex) &&
+			if (plex_is_snapshot_mirror(origin, plex) &&
+			    !ARRAY_HAS(chosen->plex, chosen->count, plex) &&
 			    (best == NULL ||
 			     mirror_rank(plex, wanted->name) > mirror_rank(best, wanted->name))) {
 				best = plex;
