@@ -49,10 +49,12 @@ static bool copy_may_fail(const Vx__Config *config, const Vx__Vol *vol)
 	       damage_takes_data(config, vol, faults_disks_lately(PATH_FAULTS));
 }
 
-/* The stories ask for more: at this moment, no host can write any mirror that takes the copies. */
+/* The stories ask for more: no host can write any mirror that takes the copies. The report of that
+ * may commit just after a repair. */
 static bool copy_must_fail(const Vx__Config *config, const Vx__Vol *vol)
 {
-	const unsigned int disks = ~truth_disks_in_reach();
+	const unsigned int disks =
+		~truth_disks_in_reach() | faults_disks_since(DISK_FAULTS, world.now_us - SECONDS);
 
 	return damage_takes_plexes(config, vol, disks) || damage_takes_store(config, vol, disks);
 }

@@ -214,7 +214,7 @@ struct instant {
 	struct cow_place probed; /* the region of the origin that was read after the error */
 	struct instant_io *probe;
 	struct loop_timer retry;
-	uint64_t last_error_ms, down_logged_ms;
+	uint64_t last_error_ms, down_logged_ms, first_probe_ms, last_probe_ms;
 	bool awaits_disks; /* V214: the last try has failed for disks that another node reaches. */
 	bool awaits_view;  /* V208: the session has outlived its view. */
 };

@@ -122,6 +122,7 @@ static bool links_await_disks(const struct instant *instant, bool origin_answers
 {
 	/* A store that hangs or is full has had its wait. */
 	const bool may_return = origin_answers && failure_is_young(instant) &&
+				clock_ms() - instant->first_probe_ms < VX_OUTAGE_AFTER_MS &&
 				instant->session.tries < TRIES_OF_HANG &&
 				!LIFE_MUTANT(V214_RETURN) && !LIFE_MUTANT(V136_LOCAL);
 	bool waits = false;
@@ -161,6 +162,12 @@ static void probe_on_read(struct instant_io *io, int error)
 		error != 0 ? !instant->iod->lane[0]->is_cut_off || LIFE_MUTANT(V200_SNAPSHOT)
 			   : !instant_in_outage(instant) && !instant_awaits_space(instant);
 
+	/* A new view begins the tries anew, but not the wait for a disk that may return. */
+	if (clock_ms() - instant->last_probe_ms > 2 * VX_COW_REST_MS ||
+	    instant_in_outage(instant)) {
+		instant->first_probe_ms = clock_ms();
+	}
+	instant->last_probe_ms = clock_ms();
 	instant->awaits_disks = links_await_disks(instant, error == 0);
 
 	bool gives_up = instant->session.tries + 1 >= tries && can_judge && !instant->awaits_disks;
