@@ -101,7 +101,7 @@ LIFE_WRAP := conf_get open close pread pwrite pwritev2 fallocate fdatasync fsync
 	glob sem_wait sem_post io_submit io_request_put copy_run volume_read \
 	request_gather answers_add drl_disk_tell_damage map_save_ranges plan_instant_event flock image_catch_signals image_write_full image_write_changes image_restore \
 	image_chain_open image_export_is_writable cib_load_live check_gather_management \
-	gnutls_set_default_priority_append volconf_make sharing_begin protocol_has disk_content_find __open_2 __read_chk __pread_chk __poll_chk __realpath_chk __gethostname_chk
+	coordinator_report gnutls_set_default_priority_append volconf_make sharing_begin protocol_has disk_content_find __open_2 __read_chk __pread_chk __poll_chk __realpath_chk __gethostname_chk
 $(B)/lifesim/%.o: %.c $(PB)
 	$(call say,CC,$< (lifesim))
 	$(Q)mkdir -p $(@D) && $(COMPILE) $(CPPFLAGS) $(CFLAGS) -U_FORTIFY_SOURCE -include tests/sim/mutants.h -MMD -MP -c -o $@ $<

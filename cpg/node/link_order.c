@@ -69,11 +69,6 @@ struct link_order link_order_own(const struct corosync_links *links, uint32_t se
 	return order;
 }
 
-static bool order_has(const struct link_order *order, uint32_t number)
-{
-	return ARRAY_HAS(order->number, order->count, number);
-}
-
 /* The host decides where it serves. Among those links this node keeps to its own, if it has any. */
 static struct link_order order_towards(const Vx__Exports *exports, const struct link_order *own)
 {
@@ -83,7 +78,7 @@ static struct link_order order_towards(const Vx__Exports *exports, const struct 
 		served.number[served.count++] = exports->link[i];
 	}
 	for (size_t i = 0; i < served.count; i++) {
-		if (order_has(own, served.number[i])) {
+		if (ARRAY_HAS(own->number, own->count, served.number[i])) {
 			common.number[common.count++] = served.number[i];
 		}
 	}
@@ -119,7 +114,7 @@ void link_order_describe(const struct corosync_links *links, uint32_t self,
 		peer_add_link(peer, links, order.number[i], true);
 	}
 	for (uint32_t number = 0; number < VX_LINKS_MAX; number++) {
-		if (!order_has(&order, number)) {
+		if (!ARRAY_HAS(order.number, order.count, number)) {
 			peer_add_link(peer, links, number, false);
 		}
 	}

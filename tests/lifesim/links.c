@@ -16,6 +16,7 @@
 #include "tests/lifesim/tally.h"
 #include "tests/lifesim/truth.h"
 #include "tests/lifesim/wrap.h"
+#include "volio/instant/context.h"
 #include "vxconfigd/metadata/record/record.h"
 #include "vxconfigd/plan/plan_event.h"
 
@@ -49,14 +50,30 @@ static bool copy_may_fail(const Vx__Config *config, const Vx__Vol *vol)
 	       damage_takes_data(config, vol, faults_disks_lately(PATH_FAULTS));
 }
 
-/* The stories ask for more: no host can write any mirror that takes the copies. The report of that
- * may commit just after a repair. */
+/* The stories ask for more: no host can write any mirror that takes the copies. */
 static bool copy_must_fail(const Vx__Config *config, const Vx__Vol *vol)
 {
-	const unsigned int disks =
-		~truth_disks_in_reach() | faults_disks_since(DISK_FAULTS, world.now_us - SECONDS);
+	const unsigned int disks = ~truth_disks_in_reach();
 
 	return damage_takes_plexes(config, vol, disks) || damage_takes_store(config, vol, disks);
+}
+
+/* That counts at the moment of the report, because its transaction may have to wait. */
+static uint64_t link_rightly_reported;
+
+WRAP(void, coordinator_report, struct store *store, Vx__InstantNeed need, struct instant_need about)
+{
+	for (size_t i = 0;
+	     services_run() && need == VX__INSTANT_NEED__INSTANT_FAILED && i < model.config->n_vol;
+	     i++) {
+		const Vx__Vol *vol = model.config->vol[i];
+
+		if (vol->link != NULL && vol->link->id == about.last &&
+		    copy_must_fail(model.config, vol)) {
+			link_rightly_reported = about.last;
+		}
+	}
+	__real_coordinator_report(store, need, about);
 }
 
 static void check_failure(const struct model_volume *volume, const Vx__Link *link)
@@ -68,7 +85,8 @@ static void check_failure(const struct model_volume *volume, const Vx__Link *lin
 	if (has_failed &&
 	    !exempts(SNAPSHOT_DISK,
 		     services_run()
-			     ? copy_must_fail(volume->records, volume->vol)
+			     ? link->id == link_rightly_reported ||
+				       copy_must_fail(volume->records, volume->vol)
 			     : was_hit || !damage_spares_target(volume->records, volume->vol))) {
 		world_fail("INVALID snapshot %s is given up, although its store has a plex that no "
 			   "fault has hit",

@@ -16,14 +16,9 @@ struct disk_set {
 	size_t count;
 };
 
-static bool set_has(const struct disk_set *set, uint64_t rid)
-{
-	return ARRAY_HAS(set->rid, set->count, rid);
-}
-
 static void set_add(struct disk_set *set, uint64_t rid)
 {
-	if (!set_has(set, rid)) {
+	if (!ARRAY_HAS(set->rid, set->count, rid)) {
 		set->rid[set->count++] = rid;
 	}
 }
@@ -155,7 +150,7 @@ int plan_storage_read(struct plan_work *work, size_t first, uint64_t *out_rid, s
 		}
 	}
 	for (size_t i = 0; i < allowed.count; i++) {
-		if (!set_has(&excluded, allowed.rid[i])) {
+		if (!ARRAY_HAS(excluded.rid, excluded.count, allowed.rid[i])) {
 			out_rid[count++] = allowed.rid[i];
 		}
 	}
