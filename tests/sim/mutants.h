@@ -343,6 +343,7 @@
 	X(V205_OTHER, "another volume of the same name displaces no backup") \
 	X(V201_WINNER, "it does not fail in the winning partition for a volume that has stayed in the other") \
 	X(V191_DURABLE, "a write is durable if all plexes are on other hosts") \
+	X(V191_HOLE, "a hole in an array with a cache is made again after a flush") \
 	X(V191_ARRAY, "a write to a disk that no host exports is durable") \
 	X(V191_FLUSHED, "writes that a transaction has flushed fail no later flush") \
 	X(V191_REMOVAL, "a volume on local disks is flushed before it gives up a mirror") \

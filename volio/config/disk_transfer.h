@@ -34,6 +34,23 @@ struct iodisk_remote {
 	_Atomic bool is_cut_off;  /* V200: its host is a member, and no link leads there */
 };
 
+/*
+ * V191: no flag makes a hole durable, and an array may restart before the flush that follows. So a
+ * hole is made, flushed, and made again. One restart cannot undo both.
+ */
+enum hole_stage : uint8_t { HOLE_FIRST, HOLE_FLUSH, HOLE_AGAIN };
+
+/* A stage has ended with that result. Returns true if another one follows. */
+static inline bool hole_advance(enum hole_stage *stage, const struct iodisk *disk, bool is_in_array,
+				int result)
+{
+	const bool goes_on = result == 0 && *stage != HOLE_AGAIN && disk->remote == NULL &&
+			     !disk->writes_through && (is_in_array || disk->is_in_array);
+
+	*stage = goes_on ? *stage + 1 : HOLE_FIRST;
+	return goes_on;
+}
+
 /* I/O thread: starts the transfer. */
 static inline void disk_submit(struct ring *ring, struct ring_op *op, const struct iodisk *disk,
 			       int fd, struct disk_transfer transfer)

@@ -40,6 +40,7 @@ struct io_leg {
 	uint8_t *data;
 	struct disk_retry retry;
 	struct hole hole;
+	enum hole_stage stage;
 };
 
 static void leg_on_done(struct ring_op *op, int result);
@@ -89,10 +90,10 @@ static void leg_issue(struct io_leg *leg)
 		leg->kind = LEG_ZERO_WRITE;
 	}
 	if (leg->kind == LEG_ZERO) {
-		if (!hole_take_turn(&leg->hole)) {
+		if (leg->stage != HOLE_FLUSH && !hole_take_turn(&leg->hole)) {
 			return;
 		}
-		extent.length = hole_cut(leg->disk, extent.offset, extent.length);
+		extent.length = leg->stage == HOLE_FIRST ? hole_cut(leg->disk, extent.offset, extent.length) : leg->issued;
 	}
 
 	struct watched to = overdue_watch(request->vio, &leg->op, leg->disk, request,
@@ -110,7 +111,7 @@ static void leg_issue(struct io_leg *leg)
 		transfer.data = leg->data + leg->done;
 		break;
 	case LEG_ZERO:
-		transfer.kind = request->kind == IO_ZERO ? TRANSFER_ZERO : TRANSFER_PUNCH;
+		transfer.kind = leg->stage == HOLE_FLUSH ? TRANSFER_FLUSH : request->kind == IO_ZERO ? TRANSFER_ZERO : TRANSFER_PUNCH;
 		break;
 	case LEG_ZERO_WRITE:
 		leg->issued = transfer.length = extent.length < VX_IO_BYTES ? extent.length : VX_IO_BYTES;
@@ -141,6 +142,7 @@ static struct io_leg *leg_make(struct io_request *request, enum leg_kind kind, u
 	leg->tried = leg->bad = 0;
 	leg->is_repetition = leg->is_narrow = false;
 	leg->done = 0;
+	leg->stage = HOLE_FIRST;
 	request->legs++;
 	if (VX_LANE_LEGS - lane->legs_free > request->legs) {
 		lane->lone_ticks = 0;
@@ -570,7 +572,7 @@ static void leg_on_done(struct ring_op *op, int result)
 		return;
 	}
 	if (leg->hole.has_turn) {
-		if (result == 0) {
+		if (result == 0 && leg->stage == HOLE_FIRST) {
 			hole_measure(leg->disk, leg->issued, (leg->hole.vio->lane->now_us - leg->issued_us) / 1000);
 		}
 		hole_end_turn(&leg->hole);
@@ -579,6 +581,11 @@ static void leg_on_done(struct ring_op *op, int result)
 		return;
 	}
 	leg->retry.count = 0;
+	if (leg->kind == LEG_ZERO &&
+	    hole_advance(&leg->stage, leg->disk, leg->request->vio->conf->has_array_disk && !LIFE_MUTANT(V191_HOLE), result)) {
+		leg_issue(leg);
+		return;
+	}
 	if (leg->kind == LEG_ZERO && result == 0 && leg->request->kind == IO_DISCARD) {
 		enum iodisk_discard untested = IODISK_DISCARD_UNTESTED;
 

@@ -18,6 +18,7 @@ struct slot {
 	uint8_t *buffer;
 	struct disk_transfer transfer;
 	struct disk_retry retry;
+	enum hole_stage stage;
 	uint64_t cookie;
 	int error;
 };
@@ -66,7 +67,9 @@ static void slot_issue(struct slot *slot)
 	const bool is_private = slot->transfer.offset < spec->layout.private_end;
 
 	disk_submit(spec->lane->ring, &slot->op, spec->disk,
-		    is_private ? spec->disk->fd : iodisk_fd(spec->disk), slot->transfer);
+		    is_private ? spec->disk->fd : iodisk_fd(spec->disk),
+		    slot->stage == HOLE_FLUSH ? (struct disk_transfer){ .kind = TRANSFER_FLUSH }
+					      : slot->transfer);
 }
 
 /* V9: the client writes zeroes if the disk rejects a hole in any of these ways. */
@@ -96,7 +99,9 @@ static void slot_on_done(struct ring_op *op, int result)
 	const enum disk_verdict verdict = disk_error_judge(
 		session->spec.lane->ring, op, session->spec.disk, &slot->retry, &result);
 
-	if (verdict == DISK_RETRY_NOW) {
+	if (verdict == DISK_RETRY_NOW ||
+	    (verdict == DISK_RESULT_FINAL && slot->transfer.kind >= TRANSFER_ZERO &&
+	     hole_advance(&slot->stage, session->spec.disk, false, result))) {
 		slot_issue(slot);
 	} else if (verdict == DISK_RESULT_FINAL) {
 		session->in_flight--;
