@@ -154,33 +154,27 @@ static void cib_parse_nodes(const char *xml, struct cib *cib)
 	}
 }
 
+static bool word_is_among(const char *value, const char *const *words)
+{
+	while (*words != nullptr && strcasecmp(value, *words) != 0) {
+		words++;
+	}
+	return *words != nullptr;
+}
+
 bool cib_is_true(const char *value)
 {
-	static const char *const words[] = { "true", "on", "yes", "y", "1" };
+	return word_is_among(value, (const char *[]){ "true", "on", "yes", "y", "1", nullptr });
+}
 
-	for (size_t i = 0; i < VX_COUNT_OF(words); i++) {
-		if (strcasecmp(value, words[i]) == 0) {
-			return true;
-		}
-	}
-	return false;
+bool cib_is_false(const char *value)
+{
+	return word_is_among(value, (const char *[]){ "false", "off", "no", "n", "0", nullptr });
 }
 
 bool cib_parameter_is_true(const char *value)
 {
 	return cib_is_true(value) || strcmp(value, "ja") == 0;
-}
-
-bool cib_is_false(const char *value)
-{
-	static const char *const words[] = { "false", "off", "no", "n", "0" };
-
-	for (size_t i = 0; i < VX_COUNT_OF(words); i++) {
-		if (strcasecmp(value, words[i]) == 0) {
-			return true;
-		}
-	}
-	return false;
 }
 
 bool cib_stops_without_quorum(const char *xml)

@@ -309,8 +309,6 @@ uint32_t view_nodeid(const struct view_core *core);
 bool view_has_member(const struct view *view, uint32_t nodeid);
 const struct view_member *view_member_of(const struct view *view, uint32_t nodeid);
 const char *view_packet_name(enum view_packet_type type);
-/* The highest protocol version that all members speak (R21). */
-uint32_t view_protocol_common(const struct view *view);
 /* What the node does now, for people: "waiting for the fencing of node 3"; "" when settled. */
 void view_describe(const struct view_core *core, char out[VX_REASON_MAX]);
 /* Who coordinates the new view for which this node stopped; 0: nobody, or this node. */

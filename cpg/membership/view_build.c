@@ -155,16 +155,6 @@ static uint32_t view_smaller(uint32_t a, uint32_t b)
 	return a < b ? a : b;
 }
 
-uint32_t view_protocol_common(const struct view *view)
-{
-	uint32_t common = UINT32_MAX;
-
-	for (size_t i = 0; i < view->member_count; i++) {
-		common = view_smaller(common, view->member[i].proto_max);
-	}
-	return common;
-}
-
 /* Members keep what they run, or go up together; fresh nodes agree, this one first. */
 static uint32_t view_protocol_choose(const struct view_core *core)
 {

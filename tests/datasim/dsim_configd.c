@@ -161,7 +161,7 @@ static bool load_change(uint32_t node, void (*done)(uint32_t node, int error, co
 	    c.disks[node] != change.n_path) {
 		return false;
 	}
-	touched_pick(&touched, c.s->config, &part, &change.gone_rid, &change.n_gone_rid);
+	touched_pick_indexed(&touched, c.s->config, &(struct owner_index){ 0 }, &part, &change.gone_rid, &change.n_gone_rid);
 	change.config = &part;
 	change.base_epoch = c.told[node]->epoch;
 	change.base_seq = c.told[node]->seq;

@@ -37,6 +37,16 @@ static void upgrade(uint32_t at)
 	run(4);
 }
 
+static uint32_t view_protocol_common(const struct view *view)
+{
+	uint32_t common = UINT32_MAX;
+
+	for (size_t i = 0; i < view->member_count; i++) {
+		common = view->member[i].proto_max < common ? view->member[i].proto_max : common;
+	}
+	return common;
+}
+
 TEST_CASE("all", .setup = world_setup, .teardown = world_teardown);
 
 START_TEST(highest_common)

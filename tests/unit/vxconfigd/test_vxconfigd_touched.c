@@ -21,7 +21,7 @@ static void tell(const struct touched *touched, const Vx__Config *before, const 
 		snprintf(out, size, "all");
 		return;
 	}
-	touched_pick(touched, after, &part, &gone, &gone_count);
+	touched_pick_indexed(touched, after, &(struct owner_index){ 0 }, &part, &gone, &gone_count);
 	for (size_t i = 0; i < part.n_vol; i++) {
 		used += (size_t)snprintf(out + used, size - used, "%s%s", used > 0 ? " " : "",
 					 part.vol[i]->name);

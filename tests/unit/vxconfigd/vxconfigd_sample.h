@@ -252,7 +252,7 @@ static inline Vx__Config *sample_volume(const Vx__Config *config, uint64_t vol_r
 	uint64_t *gone;
 	size_t gone_count;
 
-	touched_pick(&one, config, &part, &gone, &gone_count);
+	touched_pick_indexed(&one, config, &(struct owner_index){ 0 }, &part, &gone, &gone_count);
 	part.epoch = part.seq = 0;
 	found = proto_clone(&part);
 	found->dg->maps_epoch = found->dg->maps_first = 0; /* V110: the first maps of a group set them. */
@@ -278,7 +278,7 @@ static inline void sample_check_touched(const Vx__Config *before, const Vx__Conf
 	if (touched.all) {
 		return;
 	}
-	touched_pick(&touched, after, &part, &gone, &gone_count);
+	touched_pick_indexed(&touched, after, &(struct owner_index){ 0 }, &part, &gone, &gone_count);
 	for (size_t i = 0; i < after->n_vol; i++) {
 		uint64_t rid = after->vol[i]->rid;
 		Vx__Config *old = sample_volume(before, rid), *new = sample_volume(after, rid);

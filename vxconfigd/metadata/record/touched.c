@@ -151,14 +151,6 @@ static void touched_pick_disk(const Vx__Config *config, uint64_t dm_rid, Vx__Con
 	}
 }
 
-void touched_pick(const struct touched *touched, const Vx__Config *config, Vx__Config *out_part,
-		  uint64_t **out_gone, size_t *out_gone_count)
-{
-	static const struct owner_index none;
-
-	touched_pick_indexed(touched, config, &none, out_part, out_gone, out_gone_count);
-}
-
 void touched_pick_indexed(const struct touched *touched, const Vx__Config *config,
 			  const struct owner_index *index, Vx__Config *out_part, uint64_t **out_gone,
 			  size_t *out_gone_count)

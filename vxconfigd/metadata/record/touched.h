@@ -26,9 +26,6 @@ struct touched {
 void touched_add(struct touched *touched, const Vx__Config *before, const Vx__Config *after);
 /* The records of config that these volumes are made of, as a configuration whose lists the caller frees with
  * touched_free(); the records stay config's. *out_gone: those of them that config has no more, from malloc. */
-void touched_pick(const struct touched *touched, const Vx__Config *config, Vx__Config *out_part,
-		  uint64_t **out_gone, size_t *out_gone_count);
-/* The same, but faster by the index of config. */
 void touched_pick_indexed(const struct touched *touched, const Vx__Config *config,
 			  const struct owner_index *index, Vx__Config *out_part, uint64_t **out_gone,
 			  size_t *out_gone_count);
