@@ -25,6 +25,9 @@ DEVICES = {"volume": f"/dev/vx/blk/{GROUP}/v", "bare": "/dev/vxdisk/d3",
 PLAIN, CACHED = ("bare", "volume"), ("bare-cache", "volume-cache")
 LOADS = {f"4 KiB random {way}, depth {depth}": f"--rw=rand{way} --bs=4k --iodepth={depth} --size={SIZE_MIB}m"
          for depth in (1, 8) for way in ("read", "write")}
+# Each write of the volume is durable there (V191), and those to the bare disk are not.
+CACHED_LOADS = {f"{kib} KiB sequential write, depth {depth}, on disks that report a cache":
+                f"--rw=write --bs={kib}k --iodepth={depth} --size={SIZE_MIB}m" for kib, depth in ((64, 1), (256, 4))}
 
 
 def as_postgres(part: Part, name: str, script: str) -> str:
@@ -74,9 +77,9 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
         part.start(DISKS, SIZE_MIB + 100, "--array")
         make_volumes(part)
         set_latency(part, LATENCY_MS)
-        for what, load in LOADS.items():
+        for what, load in (LOADS | CACHED_LOADS).items():
             say(what)
-            for name in turns(PLAIN):
+            for name in turns(PLAIN if what in LOADS else CACHED):
                 part.note(f"{name} {what}", part.fio(DEVICES[name], f"{load} --ramp_time={RAMP_S}", 2 * seconds)["iops"])
         say("pgbench")
         set_latency(part, 0)
@@ -92,4 +95,6 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
         [part.row(f"pgbench, {CLIENTS} clients", "per_s", "volume pgbench", ("bare pgbench", "bare disk"), goal),
          part.row("the same on disks that report a cache", "per_s", "volume-cache pgbench",
                   ("bare-cache pgbench", "bare disk"), Goal(">=", 0.88))] +
-        [part.row(what, "per_s", f"volume {what}", (f"bare {what}", "bare disk"), goal) for what in LOADS])
+        [part.row(what, "per_s", f"volume {what}", (f"bare {what}", "bare disk"), goal) for what in LOADS] +
+        [part.row(what, "per_s", f"volume-cache {what}", (f"bare-cache {what}", "bare disk"), Goal(">=", 0.67))
+         for what in CACHED_LOADS])

@@ -236,6 +236,10 @@ static int range_transfer(const struct access *range)
 	}
 	for (uint32_t i = range->first; i < range->first + range->count; i++) {
 		volume->block[i].user = NULL;
+		if (error == 0 && range_changes(range) && began_us < volume->cache_lost_us) {
+			model_lose_block(&volume->block[i]); /* It may have reached the cache before
+								the loss. */
+		}
 		/* The write may have come before or after the change of the content. */
 		volume->block[i].known &= !range_changes(range) || generation == volume->generation;
 		volume->block[i].is_new &= !range_changes(range) || error != 0;

@@ -124,20 +124,25 @@ void model_flush(struct model_volume *volume, uint64_t began_us)
 	}
 }
 
+void model_lose_block(struct model_block *block)
+{
+	if (block->cached_us != 0 && block->flushed_stamp != 0 &&
+	    block->maybe_count < MODEL_MAYBE_MAX) {
+		block->maybe[block->maybe_count++] = block->flushed_stamp;
+	} else if (block->cached_us != 0) {
+		block->known = block->may_be_older = false;
+	}
+	block->cached_us = 0;
+}
+
 void model_lose_unflushed(struct model_volume *volume, const struct host *writer)
 {
+	volume->cache_lost_us = writer == NULL ? world.now_us : volume->cache_lost_us;
 	for (struct model_block *at = volume->block; at < volume->block + volume->blocks; at++) {
-		if (writer != NULL && at->writer != writer) {
-			continue;
+		if (writer == NULL || at->writer == writer) {
+			evaluates(FLUSH, at->known && at->cached_us == 0);
+			model_lose_block(at);
 		}
-		evaluates(FLUSH, at->known && at->cached_us == 0);
-		if (at->cached_us != 0 && at->flushed_stamp != 0 &&
-		    at->maybe_count < MODEL_MAYBE_MAX) {
-			at->maybe[at->maybe_count++] = at->flushed_stamp;
-		} else if (at->cached_us != 0) {
-			at->known = at->may_be_older = false;
-		}
-		at->cached_us = 0;
 	}
 }
 

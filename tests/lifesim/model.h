@@ -30,6 +30,7 @@ struct model_block {
 };
 
 struct model_volume {
+	uint64_t cache_lost_us; /* when all its mirrors last lost their caches */
 	bool present;
 	const Vx__Config *records; /* the last load that had the volume */
 	const Vx__Vol *vol;	   /* in records */
@@ -86,6 +87,7 @@ void model_flush(struct model_volume *volume, uint64_t began_us);
 /* The disks have lost their caches, so each write that was not flushed may be undone.
  * With a writer, that holds only for its writes. */
 void model_lose_unflushed(struct model_volume *volume, const struct host *writer);
+void model_lose_block(struct model_block *block);
 void model_on_command(const char *line);
 /* The host has read the label of a disk with this history. */
 void model_on_history(const struct host *host, uint64_t id);
