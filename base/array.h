@@ -11,7 +11,7 @@
 	({ \
 		size_t at_ = 0; \
 		while (at_ < (count) && (array)[at_] != (value)) { \
-			at_++; \
+			at_ += 1; \
 		} \
 		at_ < (count); \
 	})

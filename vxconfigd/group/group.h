@@ -77,6 +77,7 @@ struct group {
 	uint64_t disabled_ms; /* when it was last found to be disabled */
 	bool outage_is_judged; /* V55: the nodes have said which disks they access since it was disabled */
 	uint64_t outage_until_ms; /* ... and until then it counts that no other node accesses more of them */
+	bool was_ticked; /* monitor/heal.c has seen it since its import */
 	bool lacks_copy; /* the last write left a copy out */
 	uint64_t background_seq, background_again_ms; /* monitor/background.c: the configuration of the last attempt, and when the next may follow */
 	uint64_t relayout_refused_seq, relayout_refused_ms; /* the configuration in which a step was first refused, and when */

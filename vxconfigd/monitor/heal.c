@@ -219,11 +219,13 @@ static void volumes_start_waiting(struct heal_group *heal, const struct group *g
 static void group_tick(struct heal_group *heal, bool has_same_members)
 {
 	struct configd *configd = heal->configd;
-	const struct group *group = group_find(configd, heal->dgid);
+	struct group *group = group_find(configd, heal->dgid);
 	bool imported = group != NULL && !group->gone && group->config != NULL;
 	bool is_fss = imported && group->config->dg->fss && !configd->is_private;
 
-	if (!imported || (!is_fss && (!has_same_members || !node_leads(configd)))) {
+	/* A deport and an import may both lie between two ticks. */
+	if (!imported || !group->was_ticked ||
+	    (!is_fss && (!has_same_members || !node_leads(configd)))) {
 		heartbeats_stop(&heal->heartbeats);
 	}
 	if (is_fss &&
@@ -242,6 +244,7 @@ static void group_tick(struct heal_group *heal, bool has_same_members)
 		}
 		return;
 	}
+	group->was_ticked = true;
 	disks_refresh(heal, group, clock_ms());
 	if (heal_group_mastered(heal) == NULL) {
 		if (is_fss && heal->settings->heartbeat && cview_is_settled(&configd->cluster) &&

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# test: tier=ci lab=own seconds=117 cpu=60
+# test: tier=ci lab=own seconds=135 cpu=60
 #
 # Instant snapshots while three nodes write stamped blocks. Each holds one point in time (V131, V139), also after the loss of the
 # node that coordinates the copies (V132, V133). Snapshots share a cache (V135), which grows, fills up and dies (V136).
@@ -266,8 +266,11 @@ wait_for 30 "the first cache has grown threefold" status_is 'any(.caches[]; .nam
 check "its snapshot holds its moment" hold_their_moments roomy
 wait_for 30 "the other snapshot is invalid" state_is tight invalid
 check "... and gives errors" gives_errors tight
+check "no write to the origin has failed" writers_end
+check "... or waited as long as for a cache that might grow" pauses_are_below 8000
 
 echo "# V136: a cache dies"
+writers_begin vol1
 check "a snapshot with its cache on d5" take b vol1/newvol=doomed/cachesize=20m/alloc=d5
 inject "d5 fails" lab_everywhere disk-fail d5
 # The writers may have had all their regions copied by now, and then the snapshot would only be unreachable.
@@ -281,7 +284,7 @@ check "the snapshot still gives errors" gives_errors doomed
 check "the snapshot in another cache holds its moment" hold_their_moments roomy
 check "no write to the origin has failed" writers_end
 sed 's/^/# /' "$WORK"/writer.?-vol1
-check "... or waited as long as for a cache that might grow" pauses_are_below 8000
+check "... or waited much longer than the 20 s in which the disk could return (V214)" pauses_are_below 28000
 check "... or is missing, and its plexes are in sync" data_is_intact
 check "the configuration is the same everywhere" same_config
 check "no daemon met an impossible state" on_all sh -c '! ls /var/lib/vxha/*.blackbox'
