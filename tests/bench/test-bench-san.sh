@@ -10,7 +10,7 @@ measures large 10
 measures log 5
 measures group 3
 measures instant 9
-measures application 6
+measures application 8
 measures sites 2
 measures local 6
 measures disks 3
