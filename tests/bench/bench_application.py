@@ -25,7 +25,7 @@ DEVICES = {"volume": f"/dev/vx/blk/{GROUP}/v", "bare": "/dev/vxdisk/d3",
 PLAIN, CACHED = ("bare", "volume"), ("bare-cache", "volume-cache")
 LOADS = {f"4 KiB random {way}, depth {depth}": f"--rw=rand{way} --bs=4k --iodepth={depth} --size={SIZE_MIB}m"
          for depth in (1, 8) for way in ("read", "write")}
-# Each write of the volume is durable there (V191), and those to the bare disk are not.
+# Each write is flushed there (V191). The same volume on disks without a cache shows what that costs.
 CACHED_LOADS = {f"{kib} KiB sequential write, depth {depth}, on disks that report a cache":
                 f"--rw=write --bs={kib}k --iodepth={depth} --size={SIZE_MIB}m" for kib, depth in ((64, 1), (256, 4))}
 
@@ -79,7 +79,7 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
         set_latency(part, LATENCY_MS)
         for what, load in (LOADS | CACHED_LOADS).items():
             say(what)
-            for name in turns(PLAIN if what in LOADS else CACHED):
+            for name in turns(PLAIN if what in LOADS else ("volume", "volume-cache")):
                 part.note(f"{name} {what}", part.fio(DEVICES[name], f"{load} --ramp_time={RAMP_S}", 2 * seconds)["iops"])
         say("pgbench")
         set_latency(part, 0)
@@ -96,5 +96,5 @@ def run(tree: str, rounds: int, seconds: float) -> Result:
          part.row("the same on disks that report a cache", "per_s", "volume-cache pgbench",
                   ("bare-cache pgbench", "bare disk"), Goal(">=", 0.88))] +
         [part.row(what, "per_s", f"volume {what}", (f"bare {what}", "bare disk"), goal) for what in LOADS] +
-        [part.row(what, "per_s", f"volume-cache {what}", (f"bare-cache {what}", "bare disk"), Goal(">=", 0.67))
+        [part.row(what, "per_s", f"volume-cache {what}", (f"volume {what}", "no cache"), Goal(">=", 0.67))
          for what in CACHED_LOADS])
