@@ -86,7 +86,7 @@
 #define VX_FENCE_APART_MS 2000	  /* the other nodes tell a fencer that was apart what is under way; again after a stall */
 #define VX_FENCE_ASK_MS 8000	  /* nothing pending or done by then: Pacemaker is held up, the fencer is told */
 #define VX_FENCE_ASK_SOON_MS 3000 /* of a node that runs, but whose vxclustd is gone: Pacemaker is asked (terminate) */
-#define VX_FENCE_ASK_COLD_MS 35000 /* in place of both if no member is left: the node may be booting */
+#define VX_FENCE_ASK_COLD_MS 35000 /* in place of both if the node may be booting, or starting after a loss of quorum */
 #define VX_START_YIELD_MS 3000	  /* startnode --yield: after this, Pacemaker may be holding the other starts back */
 #define VX_FENCE_AGAIN_MS 5000	  /* asked, and still nothing pending: the fencer itself is told */
 #define VX_FENCE_CALL_MS 5000	/* a look, above VX_FENCE_APART_MS; then the helper is replaced */

@@ -246,6 +246,7 @@ static void view_on_quorum(struct view_core *core, const struct view_event *even
 	    core->state != VS_OUT && core->state != VS_ABORTING) {
 		view_freeze(core, fx);
 	}
+	core->was_without_quorum |= had && !core->quorate;
 	view_coord_consider(core, fx);
 }
 

@@ -428,8 +428,10 @@ void view_coord_judge(struct view_core *core, struct view_effects *fx)
 		}
 		waiting++;
 		view_proof_add(core, leaver->nodeid, leaver->incarnation);
-		/* only its vxclustd is gone: nobody else has a reason to fence the node */
-		ask_ms = view_in_totem(core, leaver->nodeid) ? VX_FENCE_ASK_SOON_MS : ask_ms;
+		/* Only its vxclustd is gone. Nobody else has a reason to fence the node, but Pacemaker may be starting it (R55). */
+		if (view_in_totem(core, leaver->nodeid)) {
+			ask_ms = core->was_without_quorum && !LIFE_MUTANT(R55_RETURN) ? VX_FENCE_ASK_COLD_MS : VX_FENCE_ASK_SOON_MS;
+		}
 		if (core->coord == VC_SURVEY) {
 			view_fx_mark(fx, "waiting for the fencing of node %u", leaver->nodeid);
 		}

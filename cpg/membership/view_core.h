@@ -90,6 +90,7 @@ struct view_core {
 	size_t totem_count;
 	struct view_ring cpg_ring, quorum_ring;
 	bool have_ring, quorate;
+	bool was_without_quorum; /* R55: since its last view, so Pacemaker may have stopped other members */
 
 	/* the view */
 	struct view view; /* as installed */

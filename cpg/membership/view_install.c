@@ -77,7 +77,7 @@ static void view_install(struct view_core *core, const struct view *view, struct
 	core->self = *self;
 	core->last_epoch = view->epoch > core->last_epoch ? view->epoch : core->last_epoch;
 	core->io = VIEW_IO_NONE;
-	core->has_gone_on = false;
+	core->has_gone_on = core->was_without_quorum = false;
 	core->stop = STOP_NOT; /* asked anew by the next one; the gate is shut till the last step */
 	core->reconf_wanted = core->upgrade_wanted = false;
 	core->switching = (struct view_switch){ 0 };

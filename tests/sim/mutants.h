@@ -387,6 +387,7 @@
 	X(V157_SOURCE, "only a volume without a data plex takes a plex as its content") \
 	X(D44_GUARD, "vxconfigd writes no copy on a disk whose lease it has lost") \
 	X(R55_STOP, "the I/O of a member without quorum fails when Pacemaker waits for a stop") \
+	X(R55_RETURN, "a node that Pacemaker has stopped for lack of quorum gets the time to start again") \
 	X(R36_NAME, "the export of a dead disk ends when a new one gets its name") \
 	X(R32_SITE, "a host does not wait for the resync of a site that cannot return") \
 	X(T14_RESTART, "the restarted vxconfigd of a member need not see all disks") \
